@@ -13,7 +13,7 @@ interface SourceFile {
   text: string
   /** Own files imported, as paths from the root; packages as written. */
   imports: string[]
-  /** Those of them that are there when the file runs: not the imports of types. */
+  /** The imports that remain when the file runs, which excludes imports of types. */
   atRunTime: string[]
 }
 

@@ -29,7 +29,7 @@ export const reachesFailures = (flags: readonly string[]): boolean =>
 /** The doubts among the flags of an estimate, without their numbers, the gravest first. */
 export function doubtsIn(flags: readonly string[]): Doubt[] {
   const names = new Set(flags.map((flag) => flag.split('=')[0]))
-  // Of a time that has not ended both say the same.
+  // For a time that has not ended, both flags say the same.
   if (names.has('MORE-THAN')) names.delete('CENSORED')
   if (reachesFailures(flags)) names.delete('MORE-THAN')
   if (names.has('UNSTABLE')) names.delete('OVERLOADED')

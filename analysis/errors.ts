@@ -1,4 +1,4 @@
-/** A problem that the reader of the message can mend: where it is, what was found, what was expected, what to do. */
+/** A problem that the reader of the message can fix: where it is, what was found, what was expected, what to do. */
 export class AnalysisError extends Error {
   override readonly name = 'AnalysisError'
 }

@@ -60,7 +60,7 @@ export interface RunRecord {
   readonly real?: true
   /** Value of every parameter of the model, defaults included. */
   readonly parameters: Readonly<Record<string, PlainValue>>
-  /** Those among `parameters` that are not the model's; absent when there are none. */
+  /** The entries of `parameters` that do not belong to the model; absent when there are none. */
   readonly free?: readonly FreeFactor[]
   /** Value of each metric; null or NaN when the run has no observation of it. */
   readonly responses: Readonly<Record<string, number | null>>
@@ -172,9 +172,9 @@ export interface MetricDescription extends Quantity, Metric {
 export interface Derivation {
   /** Its value in one run, from parameters and from metrics of the model. */
   readonly expression: string
-  /** Those metrics. Without any, it is the same in all runs of a design point. */
+  /** The metrics that the expression uses. Without any, its value is the same in all runs of a design point. */
   readonly uses: readonly string[]
-  /** Those among them that are metrics by a key, and stand for the sum of their levels. */
+  /** The metrics in `uses` that have a key. Each stands for the sum of its levels. */
   readonly sums?: readonly string[]
   /** Present where the estimate is this quantile of the runs, and not their mean; 0 is the smallest, 1 the largest. */
   readonly overRuns?: number
@@ -230,7 +230,7 @@ export interface StudyDescription {
    * having: at that value it is no part of an id. Absent when there are none.
    */
   readonly added?: Readonly<Record<string, PlainValue>>
-  /** Those among `parameters` that are not the model's; absent when there are none. */
+  /** The entries of `parameters` that do not belong to the model; absent when there are none. */
   readonly free?: readonly FreeFactor[]
   /** The varied parameters, in the order of the study: the factor columns of `summary.csv`. */
   readonly factors: readonly Factor[]

@@ -71,7 +71,7 @@ const groups = {
   'Your own models and data': [addInit, addNew, addImport, addFit, addMeasure, addCompletion],
 }
 
-/** Those that most people need, which `--help` lists, each with what it does in a line. */
+/** The commands that most people need, which `--help` lists, each with a one-line description. */
 export const common: Readonly<Record<string, string>> = {
   list: 'list the models and the bundled studies',
   describe: 'show the parameters and metrics of a model or part',

@@ -103,7 +103,7 @@ export interface ChartPanel {
   readonly cells: readonly ChartCell[]
 }
 
-/** Of a panel in which nothing is drawn. */
+/** The marks of a panel in which nothing is drawn. */
 export const nothingDrawn = { points: [], theory: [], arrows: [], boxes: [], cells: [] } as const
 
 /** What the colours of a heat map stand for. */
@@ -143,13 +143,13 @@ export interface ChartData {
   readonly colors?: ColorScale
   /** Rows behind what is drawn, for the caption. */
   readonly rows: readonly ChartRow[]
-  /** Of a distribution or a time series: number of runs behind each curve, box or group of bars. */
+  /** For a distribution or a time series: number of runs behind each curve, box or group of bars. */
   readonly runs?: readonly number[]
-  /** Of a distribution of single observations: their number for each curve. */
+  /** For a distribution of single observations: the number of observations in each curve. */
   readonly observations?: readonly number[]
   /** Whether some observations lie beyond the bins of their histogram. */
   readonly isCut?: boolean
-  /** Of a time series: the lengths of the intervals of which the values are means, with their unit, such as `10 s`. */
+  /** For a time series: the lengths of the intervals over which values are averaged, with units, such as `10 s`. */
   readonly intervals?: readonly string[]
   /** Values of 0 and below, for which a log axis has no place. */
   readonly offAxis?: number

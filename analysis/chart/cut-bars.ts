@@ -21,7 +21,7 @@ function valuesOf({ chart, data, grid }: Figure, { points }: ChartPanel, range: 
   const { labelSize, font } = grid.look
   const names = data.xLabels ?? []
   const isStack = chart.stack === true
-  // Of a stack, only the sum.
+  // In a stack, only the sum counts.
   const tops = isStack ? [...new Map(points.map((point) => [point.x, point])).values()] : points
   const cut = tops
     .filter(({ y }) => chart.kind === 'bar' && !isWithin(range, y))

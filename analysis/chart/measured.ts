@@ -137,7 +137,7 @@ interface Difference {
 /** How far the simulation is from some measurements. */
 interface Distance {
   readonly differences: readonly Difference[]
-  /** Of the factors that the measurements do not give: the levels at which the simulation is closest to them. */
+  /** For the factors that the measurements omit: the levels at which the simulation comes closest. */
   readonly closest: Readonly<Record<string, PlainValue>>
 }
 

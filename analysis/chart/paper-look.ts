@@ -8,9 +8,9 @@ export type ChartTheme = (typeof chartThemes)[number]
 export interface PaperSize {
   /** In points of 1/72 inch. */
   readonly width: number
-  /** Of axis titles: the size of the captions of that class, in points. */
+  /** Font size of axis titles, in points. It equals the caption size of the document class. */
   readonly titleSize: number
-  /** Of tick labels, legend and panel titles, in points. */
+  /** Font size of tick labels, legend and panel titles, in points. */
   readonly labelSize: number
 }
 

@@ -21,7 +21,7 @@ export const levelName = (chart: ChartSpec, factor: string, level: PlainValue): 
 export const styledFactors = (chart: ChartSpec): readonly string[] =>
   chart.kind === 'bar' && chart.by === undefined && yNames(chart).length === 1 ? [chart.x] : byFactors(chart)
 
-/** Of two entries with one key, the later counts. */
+/** If two entries have the same key, the later entry wins. */
 const merged = <T extends object>(all: readonly T[]): T => Object.fromEntries(all.flatMap(Object.entries)) as T
 
 /** The charts of a figure, each with the styles of those that have the same series. Its own come first. */

@@ -78,7 +78,7 @@ function test(before: SummaryRow, after: SummaryRow): Tested {
   return { before, after, difference, low: difference - halfWidth, high: difference + halfWidth, changed: false, p }
 }
 
-/** Of an estimate with a t interval; 0 where there is none. */
+/** Standard error of an estimate with a t interval; 0 if it has no such interval. */
 function standardError({ low, high, confidence, replications }: SummaryRow): number {
   if (!(high > low) || !(replications >= 2)) return 0
   return (high - low) / 2 / studentQuantile((1 + confidence) / 2, replications - 1)

@@ -66,7 +66,7 @@ export interface Finding {
   readonly scale: number
 }
 
-/** Of a metric that is not tested. */
+/** The test result of a metric that is not tested. */
 const untested = {
   low: NaN,
   high: NaN,

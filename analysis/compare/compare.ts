@@ -285,7 +285,7 @@ function isUnmeasured({ study, runs }: Side, metric: string): boolean {
   return study.real === true && hasNone && /\.(meanWait|queueLength)$/.test(metric)
 }
 
-/** Of antithetic pairs their averages: the runs of a pair depend on one another. */
+/** Replaces each antithetic pair by its average, because the runs of a pair depend on one another. */
 function independent(side: Side): Side {
   return side.study.pairs === undefined ? side : { ...side, runs: pairsOf(side.runs) }
 }

@@ -85,7 +85,7 @@ function matchesLevel(cell: string, level: PlainValue): boolean {
   if (value === level) return true
   const number = Number(cell)
   if (cell.trim() === '' || Number.isNaN(number) || typeof level === 'boolean' || level === '') return false
-  // Of a text such as 007 a spreadsheet makes a number.
+  // A spreadsheet turns a text such as 007 into a number.
   if (typeof level === 'string') return number === Number(level)
   const digits = cell.replace(/e.*$/i, '').replace(/^[-+0.]+|[-+.]/g, '').length
   return digits >= 3 && digits <= 100 && toDigits(level, digits) === number

@@ -22,7 +22,7 @@ const NOTHING = '\u001f'
 
 /**
  * The rows of a table as people, spreadsheets and other programs save it: cells parted by commas, semicolons or tabs, with
- * line ends of any kind, and with decimal commas where no comma parts cells. Empty rows and columns are passed over.
+ * line ends of any kind, and with decimal commas where no comma parts cells. Empty rows and columns are skipped.
  */
 export function tableRows(written: string, fail: Fail, { comments, spaces, exact }: TableForm = {}): TableRow[] {
   // With `exact`, if the first line ends in a plain \n, any \r is taken to belong to a cell and is kept.

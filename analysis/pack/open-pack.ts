@@ -15,7 +15,7 @@ import { bytesOf, type Files, refuseLeaving, unzipFiles } from './archive.ts'
 export interface OpenPack extends Disposable {
   /** Folder of its results. */
   readonly results: string
-  /** Number of files held against their checksum. */
+  /** Number of files checked against their checksum. */
   readonly checked: number
   /** Paths in the pack. */
   readonly paths: readonly string[]

@@ -50,7 +50,7 @@ const screen = { width: 680, titleSize: 13, labelSize: 12, theme: 'light' } as c
 
 /** Larger specifications are left out, and the chart is shown as a drawing. */
 const largestSpec = 400_000
-/** Of all specifications together, so that the page stays under 3 MB with libraries and tables. */
+/** Maximum size of all specifications together, so that the page stays under 3 MB with libraries and tables. */
 const largestSpecs = 1_200_000
 
 /**

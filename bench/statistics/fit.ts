@@ -73,7 +73,7 @@ function isAsDrawn({ family, law }: Candidate, name: string, drawn: readonly num
   return free === 0 || incompleteGamma(free / 2, ratio / 2) <= confidence
 }
 
-/** Of each law by its name: samples in which it was found, and all. */
+/** For each distribution, by name: the number of samples in which it was found, and the number of all samples. */
 const totals = new Map<string, { found: number; all: number }>()
 for (const [text, ends] of cases) {
   const law = parseLaw(text, Number)

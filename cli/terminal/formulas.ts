@@ -71,7 +71,7 @@ export function noteLines(all: readonly Formulas[]): string[] {
   return [...lines('Assumed for', ({ assumptions }) => assumptions), ...lines('No formula for', unsolved)]
 }
 
-/** Those with a value or a bound: what the charts draw, then what the clients see and how busy the parts are, busiest first. */
+/** The metrics with a value or a bound: charted metrics, then client metrics, then utilisations, busiest first. */
 function shownMetrics({ model, description }: PlannedStudy, all: readonly Formulas[]): string[] {
   const measured = description.metrics.map(({ name }) => name)
   const size = (name: string): number => all.reduce((sum, { values }) => sum + (values[name]?.value ?? 0), 0)
@@ -79,7 +79,7 @@ function shownMetrics({ model, description }: PlannedStudy, all: readonly Formul
   const ofParts = [
     ...ofClients.flatMap((key) => parts.map((part) => `${part}.${key}`)),
     ...ofServers.flatMap((key) => parts.map((part) => `${part}.${key}`).sort((a, b) => size(b) - size(a))),
-    // Those of each class of requests.
+    // The mean latency of each class of requests.
     ...Object.keys(model.metrics).filter((name) => name.endsWith('.meanLatency')),
   ]
   const chosen = measured.length < usualMetrics(model.metrics).length ? measured : []

@@ -10,7 +10,7 @@ export interface Progress {
   readonly share: number
   /** Milliseconds since the round began. */
   readonly elapsed: number
-  /** Of all rounds so far. */
+  /** Runs done in all rounds so far. */
   readonly done: number
   readonly total: number
   readonly failed: number

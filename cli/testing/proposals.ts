@@ -231,7 +231,7 @@ export const proposals: readonly Proposal[] = [
   },
 ]
 
-/** Those that other tests run, since they need a server or a browser. */
+/** The proposed commands that other tests run, since they need a server or a browser. */
 export const testedElsewhere: readonly Proposal['of'][] = [
   ['experiments/run/executor/bullmq/submit.ts', 'worker'],
   ['web/limit/breaking-point.ts', 'limit'],

@@ -15,7 +15,7 @@ const sources = globSync('{analysis,cli,experiments,models,runtime,web}/**/*.{ts
   .map(({ file, text }) => ({ file, text: text.replaceAll(/^ *(\/\/|\/?\*).*/gm, '') }))
 const built = /'meanwhile',\s+'([a-z-]+)'|meanwhile ([a-z-]+) (?:[\w/-]+ ?)?\$\{/g
 
-/** Those that are built from the user's paths or values, each as its file and the name of the command. */
+/** The commands that are built from the user's paths or values, each as its source file and its name. */
 export const builtCommands = sources.flatMap(({ file, text }) =>
   Array.from(text.matchAll(built), ([, a, b]) => `${file} ${a ?? b}`),
 )

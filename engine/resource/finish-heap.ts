@@ -1,6 +1,6 @@
 /** A job in a `FinishHeap`. */
 export interface Finishing {
-  /** Of two jobs that finish at the same time, the one with the lower number is first. */
+  /** If two jobs finish at the same time, the job with the lower number is first. */
   number: number
 }
 

@@ -171,7 +171,7 @@ export class ProcessorSharing {
     }
     // A job that leaves in the instant of its admission got no service, so its wait does not count.
     if (job.admittedAt === this.sim.now) this.wait.forget(job.admittedAt - job.since)
-    // It stays in the heap until its finish comes up; without action it is passed over there.
+    // It stays in the heap until its finish comes up; without action it is skipped there.
     this.advance()
     job.onDone = undefined
     this.leave()

@@ -29,7 +29,7 @@ function history(clockOf: (machine: number) => LogicalClock): Happening[] {
   return events
 }
 
-/** Of all pairs of different events: how many have influence, and how often the stamps say so where there is, and where there is none. */
+/** Counts the pairs of events with influence, and how often the stamps report influence, rightly and wrongly. */
 function judge(events: readonly Happening[]) {
   const seen = { influences: 0, found: 0, invented: 0 }
   for (const one of events)

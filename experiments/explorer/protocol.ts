@@ -107,7 +107,7 @@ export const messageSize = 5
 
 /** Messages between nodes. */
 export interface MessagesShown {
-  /** Those who send and receive, by their index; empty where nodes have places of their own. */
+  /** The senders and receivers, by index; empty if nodes have positions of their own. */
   readonly lanes: readonly string[]
   /** Each as five numbers: when it leaves and arrives, s; who sends and who receives it; 0: arrives, 1: gets lost, 2: finds no room. */
   readonly messages: Float64Array

@@ -11,7 +11,7 @@ export interface View {
   readonly kept?: Changes | undefined
   /** Which chart is shown, as JSON that the sweep makes and checks. */
   readonly chart?: unknown
-  /** Of a study with variants: the one that is shown; by default the first. */
+  /** For a study with variants: the variant that is shown; by default the first. */
   readonly variant?: string | undefined
   /** The replication that is watched, from 0. */
   readonly replication?: number | undefined

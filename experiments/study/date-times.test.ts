@@ -54,7 +54,7 @@ it('tells day and month by the whole column', () => {
   expect(read('04/03/2026', '04/13/2026').map(parseFloat)).toEqual(
     [0, 10 * day].map((later) => later + Date.UTC(2026, 3, 3) / 1000),
   )
-  // Of one day, what lies between the times is the same in both readings.
+  // Within one day, the difference between the times is the same in both readings.
   const [first = 0, second = 0] = read('4/3/2026 9:00', '4/3/2026 9:01').map(parseFloat)
   expect(second - first).toBe(60)
   expect(() => read('04/04/2026', '04/05/2026')).toThrow(

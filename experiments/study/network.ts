@@ -20,7 +20,7 @@ export function withNetworkFixed(source: StudySource, model: Model): StudySource
   const network = root.at('network')
   const faults = root.at('faults')
   if (model.network === undefined && network.value !== undefined) throw network.keyError(noNetwork(model))
-  // Those of a system are of its parts.
+  // The faults of a system apply to its parts.
   const hasFaults = model.system === undefined && faults.value !== undefined
   if (network.value === undefined && !hasFaults) return source
   if (model.network === undefined)

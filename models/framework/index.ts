@@ -44,7 +44,7 @@ export interface RunOptions<P extends Parameters = Parameters>
   extends
     Partial<Omit<Run, 'parameters' | 'warmUp' | 'horizon'>>,
     Partial<Pick<WrittenRunLength, 'warmUp' | 'horizon'>> {
-  /** Those that differ from the defaults; text with units is accepted, such as `10ms`, and so is a policy. */
+  /** The parameters that differ from the defaults; text with units is accepted, such as `10ms`, and so is a policy. */
   readonly parameters?: IfStrict<
     WithAdded<RunValues<P>, P, PlainValue | undefined>,
     RunValues<P> & { readonly [K in `network.${string}` | WorkloadName<P>]?: PlainValue | undefined }

@@ -27,7 +27,7 @@ export interface ModuleGraph {
   /** Files that the code names, and that are not in the bundle since they may be secret or are too large. */
   readonly leftOut: readonly string[]
   /**
-   * Those of them that a run reads from the disk, if it finds them unchanged: an absolute path and the time of the last change, ms.
+   * The files that a run reads from the disk if they are unchanged: an absolute path and the time of last change, ms.
    * A hash would let a reader of the results test guesses of a secret.
    */
   readonly local?: Readonly<Record<string, { readonly file: string; readonly modified: number }>>

@@ -50,13 +50,13 @@ const expressionOf = (glob: string): string =>
 
 /** Collects the files that the study lists and that the code names, as absolute paths. */
 export class FoundFiles {
-  /** Those that the code can read. */
+  /** The files that the code can read. */
   readonly readable = new Set<string>()
-  /** Those of them that are listed, or named in full. */
+  /** The readable files that are listed, or named in full. */
   readonly named = new Set<string>()
-  /** Those that a name matches, and that may be secret or are too large. */
+  /** The files that a name matches, and that may be secret or are too large. */
   readonly leftOut = new Set<string>()
-  /** Those of them that a run may read from the disk: see `ModuleGraph`. */
+  /** The files in `leftOut` that a run may read from the disk: see `ModuleGraph`. */
   readonly local = new Set<string>()
   /** See `ModuleGraph`. */
   readonly searched = new Set<string>()

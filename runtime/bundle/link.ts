@@ -30,7 +30,7 @@ export interface Program {
   /** Whether the main module is code inside the study at its path. */
   readonly isInline: boolean
   readonly respond: string | undefined
-  /** Those that a computed name may lead to. */
+  /** The modules that a computed name may lead to. */
   readonly named: readonly string[]
 }
 
@@ -106,7 +106,7 @@ async function linkModules(program: Program): Promise<{ text: string; map: strin
       outfile: 'bundle.js',
       bundle: true,
       write: false,
-      // Of the formats only this one has top-level await.
+      // Only this format has top-level await.
       format: 'esm',
       platform: 'node',
       // Without this, esbuild takes the "module" entry among the exports of a package, which Node ignores.

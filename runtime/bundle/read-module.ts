@@ -13,7 +13,7 @@ export interface SourceModule {
   readonly code: string
   /** The specifiers of its `import` and `export` statements, with `importPrefix`. */
   readonly imports: readonly string[]
-  /** Those that it gives to `require`, or with the prefix to `import()`. */
+  /** The specifiers that it passes to `require`, or with the prefix to `import()`. */
   readonly loads: readonly string[]
   readonly names: readonly Name[]
   /** Whether it has an `await` at its top level. */

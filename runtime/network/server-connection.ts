@@ -25,7 +25,7 @@ export interface Ending {
  * time. After a response it joins `idle`, the pool of keep-alive connections, unless the server closes it.
  */
 export class ServerConnection implements Peer {
-  /** Of the client whose request it carries. */
+  /** The address of the client whose request it carries. */
   address = ''
   private readonly server: Peer
   private readonly idle: ServerConnection[]

@@ -12,7 +12,7 @@ const RealDate = Date
 export interface Clocks {
   readonly Date: DateConstructor
   readonly Intl: object
-  /** Of the process, ms. */
+  /** The age of the process, ms. */
   readonly age: () => number
   readonly hrtime: NodeJS.HRTime
   readonly uptime: () => number

@@ -27,7 +27,7 @@ const stepsPerLook = 256
 /** What the user's code would have of a Node process: one copy of it, from its start to its crash or to the end of the run. */
 export class CodeProcess implements Surroundings {
   readonly sim: Simulation
-  /** Of the copy: `checkout.2`. */
+  /** The name of the copy: `checkout.2`. */
   readonly name: string
   readonly bundle: CodeBundle
   /** Set by clock.ts. */

@@ -5,9 +5,9 @@ export type Phase = 'timers' | 'poll' | 'check'
 
 /** What holds the event loop of a copy, one after the other: requests for their `work`, and answers for their `workPerCall`. */
 export interface Workload {
-  /** Those that are no longer pending. */
+  /** The number of items that are no longer pending. */
   readonly done: number
-  /** Those that work, or wait to. */
+  /** The number of items that work, or wait to. */
   readonly pending: number
   /**
    * Adds the answer to a call.

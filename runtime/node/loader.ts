@@ -23,7 +23,7 @@ export interface LoaderHost {
 export interface Loader {
   /** The names by which the text of the bundle reaches the loader. */
   readonly names: Readonly<Record<string, unknown>>
-  /** That of `process`. */
+  /** The implementation of `process.getBuiltinModule`. */
   readonly getBuiltinModule: (name: string) => unknown
 }
 

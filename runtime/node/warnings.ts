@@ -3,7 +3,7 @@ import { onRunEnd } from '../../models/framework/metrics/run-end.ts'
 import { poolOf, sharedBy } from '../../models/framework/systems/calls/seen.ts'
 import type { CodeProcess } from './code-process.ts'
 
-/** Of those that begin with the same two words, apart from a quoted one: a scan of a folder can cause one for each file. */
+/** Limit on warnings with the same first two words, apart from a quoted word: a folder scan can cause one per file. */
 const mostAlike = 5
 
 /**

@@ -47,7 +47,7 @@ export interface Around {
   readonly faults?: System['faults']
   /** s; default 10. */
   readonly horizon?: number
-  /** Of a time series. */
+  /** Number of intervals of a time series. */
   readonly intervals?: number
   readonly seed?: string
   /** Default true. */

@@ -37,7 +37,7 @@ export function gapTo({ left, top, width, height }: Box, [x, y]: Point): number 
 /** The sites in a panel. */
 export interface Placed {
   readonly points: readonly Point[]
-  /** Of the marker of a site. */
+  /** Radius of the marker of a site. */
   readonly radius: number
   /** Whether some sites were moved apart. */
   readonly areMoved: boolean

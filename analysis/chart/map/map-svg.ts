@@ -28,7 +28,7 @@ export interface LinkDirection {
 export interface MapPanel {
   readonly title: string
   readonly network: MappedNetwork
-  /** Of each link. */
+  /** The directions of each link. */
   readonly ways: readonly (readonly LinkDirection[])[]
   readonly arrangement: Arrangement
 }

@@ -15,7 +15,7 @@ export interface Label extends Box {
 export interface LabelRoom extends Placed {
   readonly panel: Box
   readonly curves: readonly Curve[]
-  /** Of the name of each site. */
+  /** Width of the name of each site. */
   readonly widths: readonly number[]
   readonly fontSize: number
 }

@@ -45,7 +45,7 @@ export interface SequenceSize {
   /** Default: as much as the labels need, within a limit. */
   readonly height?: number | undefined
   readonly labelSize: number
-  /** Of the title of the axis; default `labelSize`. */
+  /** Font size of the title of the axis; default `labelSize`. */
   readonly titleSize?: number | undefined
   readonly font?: ChartFont | undefined
 }

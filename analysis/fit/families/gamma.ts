@@ -15,7 +15,7 @@ import type { Sample } from '../sample.ts'
 /** Most phases of an Erlang law that is proposed: each costs a random number a variate. */
 const mostPhases = 20
 
-/** Of gamma laws only mean and mean logarithm matter. */
+/** The likelihood of a gamma distribution depends on the sample only through its mean and mean logarithm. */
 function gammaLikelihood(shape: number, scale: number, { values, mean, meanLog }: Sample): number {
   return values.length * ((shape - 1) * meanLog - mean / scale - gammaln(shape) - shape * ln(scale))
 }

@@ -35,7 +35,7 @@ export interface Settings {
 
 export interface Comparison extends CountedDecision {
   readonly name: string
-  /** Of wall time. */
+  /** Wall time that the comparison took, s. */
   readonly seconds: number
   /** Why it is inconclusive. */
   readonly reason?: string

@@ -10,7 +10,7 @@ export interface Fault {
   readonly kind: FaultKind
   readonly at: number
   readonly until: number
-  /** Those that crash, pause or slow down, by names such as `server[0]`. */
+  /** The hosts that crash, pause or slow down, by names such as `server[0]`. */
   readonly hosts: readonly string[]
   /** Whether they answer calls with resets while they are down. */
   readonly resets?: boolean
@@ -21,7 +21,7 @@ export interface Fault {
 export interface Setting {
   readonly level: (typeof levels)[number]
   readonly transport: 'datagrams' | 'tcp'
-  /** Of every host, bit/s. Downlinks and the links between sites have no limit. */
+  /** Upload bandwidth of every host, bit/s. Downlinks and the links between sites have no limit. */
   readonly upload: number
   readonly linkLatency: number
   readonly accessLatency: number

@@ -20,7 +20,10 @@ export interface Outcome {
   readonly reasons: Map<string, number>
 }
 
-/** Of any other model the check knows only what it declares. It makes the start of the default run, at most 100 s of one that ends by itself. */
+/**
+ * For other models the check knows only what they declare. It simulates the start of the default run, at most 100 s if
+ * the run ends by itself.
+ */
 function subjectOf(model: Model): Subject {
   const start = startOfRun(model, 0.02)
   const window = start.horizon < Infinity ? start : { warmUp: 0, horizon: 100 }

@@ -1,5 +1,5 @@
 /**
- * Are the models right away from their defaults? Random settings are held to relations that need no known answer.
+ * Are the models right away from their defaults? Checks random settings against relations that need no known answer.
  * - settings.ts draws from the declared parameters, so that every pair of choices occurs.
  * - relations.ts has the relations of one setting, and effects.ts checks the warnings about ineffective parameters.
  *   scaling.ts and compare.ts serve them, and check.ts runs them.

@@ -136,7 +136,7 @@ export class Settings {
   readonly values = new Map<string, readonly unknown[]>()
   /** The pairs of choices that no setting has had yet. */
   missing: Setting[] = []
-  /** Those that the model does not accept together. */
+  /** The settings whose values the model does not accept together. */
   readonly refused: Setting[] = []
   private readonly model: Model
   private readonly base: Setting

@@ -57,7 +57,7 @@ export function relaxationTime(queue: Queue): number {
   if (isOverloaded(queue)) return Infinity
   const ofOneRequest = Math.max(meanWork * (1 + cv * cv), 2 * queue.latency, queue.loss > 0 ? queue.timeout : 0)
   if (queue.clients > 0) return Math.max(ofOneRequest, queue.thinkTime * Math.max(1, load))
-  // That of M/M/1/K, in units of the service rate.
+  // The spectral gap of M/M/1/K, in units of the service rate.
   const spectralGap = 1 + load - 2 * Math.sqrt(load) * Math.cos(Math.PI / (queueLimit + servers + 1))
   // The index of dispersion of the arrivals.
   const dispersion = 1 + ((queue.burstTime ?? 0) * queue.rate) / 4

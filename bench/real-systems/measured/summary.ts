@@ -18,7 +18,7 @@ export interface Summary {
   readonly failed: number
   /** Successful responses per second. */
   readonly throughput: number
-  /** Of successful requests, in ms. */
+  /** Latency of successful requests, in ms. */
   readonly latency: Readonly<Record<Latency, Estimate>>
   /** Mean lateness of the load generator, in ms. It is part of the latency. */
   readonly lag: number

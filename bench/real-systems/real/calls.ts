@@ -1,4 +1,4 @@
-/** The model that is held against connection.py: Poisson calls from one host to another. */
+/** The model that is compared with connection.py: Poisson calls from one host to another. */
 import { bytes, defineModel, rate } from '../../../models/framework/model/definition.ts'
 import { Node, nodes } from '../../../models/framework/protocols/index.ts'
 

@@ -4,9 +4,9 @@ import { renderSvg } from '../../../analysis/chart/render.ts'
 /** What an overlay cost at one size, in user CPU time. */
 export interface Cost {
   readonly nodes: number
-  /** Of a node, s. */
+  /** Cost per node, s. */
   readonly perNode: number
-  /** Of an event, s. */
+  /** Cost per event, s. */
   readonly perEvent: number
   /** Largest resident set, bytes. */
   readonly peakBytes: number

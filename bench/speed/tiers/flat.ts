@@ -10,7 +10,7 @@ class Line {
   private first = 0
   private readonly pairs = new Float64Array(2 * ROOM)
 
-  /** Of the first in the queue: its arrival time at a web station, or the code of its event at the database. */
+  /** For the first job in the queue: its arrival time at a web station, or the code of its event at the database. */
   get who(): number {
     return this.pairs[2 * this.first]!
   }

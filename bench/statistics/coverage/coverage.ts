@@ -6,7 +6,7 @@ export interface Interval {
 
 /** How often intervals held what they are about. */
 export interface Coverage {
-  /** Of the intervals that were given. */
+  /** Fraction of the reported intervals that contain the true value. */
   readonly fraction: number
   /** Standard error of the fraction. */
   readonly error: number

@@ -10,7 +10,7 @@ import { hasNetwork, mayHaveNodes, sources } from '../../../models/framework/net
 import { wrapped } from '../../terminal/table.ts'
 import { print } from '../../terminal/terminal.ts'
 
-/** Of a topology with more pairs of sites, only the routes to a sample of them are searched. */
+/** In a topology with more pairs of sites, only the routes to a sample of them are searched. */
 const mostPairs = 2_000_000
 
 /** Describes each different network among the design points of a study. */

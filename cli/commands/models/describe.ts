@@ -258,7 +258,7 @@ async function printModel(
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
   print(`${wrapped(`${name}: ${title}\nSource: ${source}`)}\n`)
   if (system !== undefined) print(`${system}\n`)
-  // Those of a system are those of its parts, a few dozen for each.
+  // The parameters and metrics of a system come from its parts, a few dozen from each.
   const hasTables = all || system === undefined
   const listed = parameters.filter(([key]) => all || !presets?.parameters.includes(key!))
   const inFull = all || mainModels.has(name)

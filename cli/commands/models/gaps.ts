@@ -34,7 +34,7 @@ async function gapsOfModel(given: string): Promise<GapOfModel[]> {
 
 function asText(gaps: readonly GapOfModel[], models: number): string {
   if (gaps.length === 0) return `${many(models, 'model')}: every parameter, choice and metric has a claim.`
-  // Those with one reason stand in one row.
+  // Gaps with the same reason share a row.
   const rows = groupBy(gaps, ({ model, kind, reason }) => JSON.stringify([model, kind, reason]))
   const cells = [...rows.values()].map((group) => {
     const { model, kind, reason } = group[0]!

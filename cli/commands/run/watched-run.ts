@@ -48,7 +48,7 @@ export interface Watched {
   readonly events: number
   /** With `traceCode`, of a run that has ended: what a request has waited for. */
   readonly story?: string | undefined
-  /** Of a recorded run that has failed: the messages that led to that. */
+  /** For a recorded run that has failed: the messages that led to that. */
   readonly causes?: string | undefined
   /** Completes the file of the messages, and reports it. */
   readonly saveMessages: () => Promise<void>

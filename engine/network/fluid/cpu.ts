@@ -104,7 +104,7 @@ export class Cpu {
     return this.fluid.start(
       {
         constraints: this.uses,
-        // Of k threads on a core each, a core does a k-th of the work.
+        // With k threads, each on its own core, a core does 1/k of the work.
         weights: [1, 1 / threads],
         amount: work === 0 ? LEAST_WORK : work,
         share: threads * weight,

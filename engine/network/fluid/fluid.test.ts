@@ -43,7 +43,7 @@ function randomChanges(options: ConstructorParameters<typeof Simulation>[0]): {
     live.push(id)
   }
   const step = (): void => {
-    // Of the latest: of all, most have ended.
+    // Picks a recent flow, because most older flows have ended.
     const id = live.at(-1 - pick(20))
     const what = pick(12)
     if (id === undefined || what < 5) for (let i = pick(3); i >= 0; i--) start()

@@ -258,7 +258,7 @@ export class Fluid {
     const { shares, callbacks } = this
     const before = callbacks.queued
     for (const heads of [shares.active, shares.idle]) {
-      // What ends moves to the idle list, so the next is read before; there it is passed over, by its state.
+      // What ends moves to the idle list, so the next is read before; there it is skipped, by its state.
       for (let e = heads[constraint]!; e >= 0;) {
         const v = shares.useBy[e]!
         e = shares.next[e]!

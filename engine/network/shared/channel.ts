@@ -124,7 +124,7 @@ export class Channel implements Access {
     const { medium, latency, last, endsAt } = this
     const { sim, collided } = medium
     const before = endsAt - rounding * frame.time
-    // Of the frames on the medium, only the last may not have collided yet.
+    // Only the last frame on the medium may not have collided yet.
     frame.isHit = sim.now < before
     if (frame.isHit && last !== frame) last!.isHit = true
     if (this.sensesCarrier) {

@@ -47,7 +47,7 @@ export class ShortestPaths implements Routing {
   private readonly trees: Int32Array[] = []
   /**
    * The trees of all destinations one after the other, where they are few: then a packet finds its link in one look.
-   * Those of `trees` are its rows, by destination.
+   * The arrays of `trees` are its rows, by destination.
    */
   private readonly table: Int32Array | undefined
   private readonly hosts: number

@@ -10,7 +10,7 @@ import { errorText, eventLine } from './event-text.ts'
 
 /** Whether a run gives the same again. */
 export interface Repeatability {
-  /** Of the first run. */
+  /** Fingerprint of the first run. */
   readonly fingerprint: string
   /** The error that has ended the first run. */
   readonly error: string | undefined

@@ -194,7 +194,7 @@ run: { warmUp: 10s, horizon: 60s, replications: 5 }
       'mails cannot. (Seen at 1 of 2 design points.)',
     ])
     expect(told([ran(0, [remark]), ran(1, []), ran(2, [])])).toEqual([])
-    // Of what it waits for is told already.
+    // The part that it waits for has been reported already.
     const waits = { ...remark, causes: ['jobs'] }
     expect(told([ran(0, [waits]), ran(1, [waits]), ran(2, [waits])])).toEqual([])
   })

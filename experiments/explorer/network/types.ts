@@ -52,11 +52,11 @@ export interface NetworkMap {
 /** The network after all events up to a time. */
 export interface Snapshot {
   readonly time: number
-  /** That of the view. */
+  /** The host that is chosen in the view. */
   readonly host: number | undefined
   /** Loads, traffic and drops are of the time from here on. */
   readonly since: number
-  /** Of a large network, only those that are chosen, in the diagram, busy or down. */
+  /** In a large network, only the hosts that are chosen, in the diagram, busy or down. */
   readonly hosts: readonly HostShown[]
   /** The directions of links that have failed or have the highest loads. */
   readonly links: readonly LinkShown[]
@@ -66,7 +66,7 @@ export interface Snapshot {
   readonly busiest: readonly { readonly name: string; readonly utilisation: number }[]
   readonly counts: Readonly<Record<'messages' | 'hostsDown' | 'linksDown', number>>
   readonly drops: readonly (readonly [reason: string, count: number])[]
-  /** Of the chosen host; absent if no node lives there. */
+  /** The fields of the chosen host; absent if no node lives there. */
   readonly fields?: readonly Field[] | undefined
   readonly diagram: Diagram
 }
@@ -104,9 +104,9 @@ export interface MessageShown extends Omit<RecordedMessage, 'operation'> {
 
 export interface Diagram {
   readonly sequence: ShownSequence
-  /** Those of its arrows, in the order of their ends. */
+  /** The messages of its arrows, in the order of their ends. */
   readonly messages: readonly MessageShown[]
-  /** Of an operation: its id, and where its time went, the largest share first. */
+  /** For an operation: its id, and where its time went, the largest share first. */
   readonly operation?: number
   readonly shares?: readonly { readonly name: string; readonly time: number }[]
 }

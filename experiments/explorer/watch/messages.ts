@@ -26,7 +26,7 @@ export class Messages implements MessageObserver {
   private readonly ends = new Map<object, readonly number[]>()
   /** The nodes of an overlay, if the model shows them; set by watched-run.ts. Messages then go between nodes. */
   nodes: Nodes | undefined
-  /** Those of the study's network, if it has one; set likewise. */
+  /** The roles of the study's network, if it has one; set likewise. */
   roles: readonly { readonly name: string; readonly count: number }[] = []
 
   constructor(sim: Simulation) {

@@ -16,7 +16,7 @@ export interface EdgeColumn {
   readonly index: number
   /** For messages: its name or number. */
   readonly called: string | number
-  /** Of bare numbers. */
+  /** Unit of bare numbers. */
   readonly unit: string
 }
 

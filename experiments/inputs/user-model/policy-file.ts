@@ -33,7 +33,7 @@ const replaced = [
  * @throws when it is not there, or does not compile
  */
 export async function compilePolicy(file: string, read?: FilesRead): Promise<PolicySource> {
-  // Also if it does not compile: a sweep in watch mode must notice when it is mended.
+  // Also if it does not compile: a sweep in watch mode must notice when it is fixed.
   read?.add(file)
   if (!existsSync(file) || !statSync(file).isFile())
     throw new Error(`there is no policy file "${relative(process.cwd(), file)}"`)

@@ -85,7 +85,7 @@ export async function residualsAt(simulator: Simulator, point: Vector): Promise<
 }
 
 export interface Descent {
-  /** Those of a point nearby, used for as long as they lead downhill. */
+  /** The slopes at a nearby point, used for as long as they lead downhill. */
   readonly slopes?: Fit['slopes']
   /** The search ends when it cannot get below this cost. */
   readonly hopeless?: number

@@ -41,16 +41,16 @@ export interface BoundaryQuestion extends Criterion {
 }
 
 export interface Boundary {
-  /** Of a whole number, the last that is shown to hold. NaN if the estimates meet the objective at every value, or at none. */
+  /** For an integer, the last value shown to hold. NaN if the estimates meet the objective everywhere or nowhere. */
   readonly estimate: number
   /** The value next to the boundary that is shown to meet the objective, and the one that is shown to miss it. */
   readonly good: Probe | undefined
   readonly bad: Probe | undefined
   /** Whether both are there, and within `widest` of the estimate. */
   readonly isDecided: boolean
-  /** Of the last round and those decided before it, from the side that holds to the side that fails. */
+  /** The probes of the last round and the probes decided earlier, from the side that holds to the side that fails. */
   readonly probes: readonly Probe[]
-  /** Of each value in the last round. */
+  /** Replications of each value in the last round. */
   readonly replications: number
 }
 

@@ -50,7 +50,7 @@ export class Objective implements Condition {
   readonly #logic: Logic
   /** The parts of a system that the objective does not name, and that no named part calls, directly or not. */
   readonly #others: ReadonlySet<string>
-  /** Those of them that send no load to the rest. */
+  /** The parts in `#others` that send no load to the rest. */
   readonly #unrelated: ReadonlySet<string>
   /** The named parts, and those for which they wait. */
   readonly #awaited: ReadonlyMap<string, number>
@@ -221,7 +221,7 @@ export class Objective implements Condition {
     const units = metrics.map(({ unit }) => unit)
     const scale = (values: MetricValues): number => {
       const size = Math.abs(Number(threshold(values)))
-      // Of a success rate of 99.9 % it is the remaining 0.1 % that counts.
+      // For a success rate of 99.9 %, the remaining 0.1 % is what counts.
       return metrics.every((metric) => mayBeShare(metric)) && size > 0.5 && size <= 1 ? 1 - size : size
     }
     const isRelative = /%\s*$/.test(this.within)

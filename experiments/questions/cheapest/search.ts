@@ -123,7 +123,7 @@ export class Search implements SearchContext {
     }
   }
 
-  /** Of the cheapest open designs that seem to meet the objective, the one with most to spare in the first look. */
+  /** The cheapest open design that seems to meet the objective; ties go to the largest margin in the first look. */
   *#bestOfTies(): Steps<Trial | undefined> {
     const { evidence } = this
     let best: { trial: Trial; excess: number } | undefined

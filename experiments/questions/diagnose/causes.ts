@@ -168,7 +168,7 @@ export function lessCapacity(seen: Measured, part: string): string | undefined {
   return `Each call inside slows it down, and ${inside} are waiting; when empty it handles ${quantity(seen.nominalCapacity(part), '1/s')}.`
 }
 
-/** That most of a part's work is wasted; undefined if it is not. */
+/** A sentence saying that most of a part's work is wasted; undefined if it is not. */
 export function tooLate(seen: Measured, part: string): string | undefined {
   const retry = seen
     .upstream(part)

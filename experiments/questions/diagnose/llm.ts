@@ -92,7 +92,7 @@ export const llmLimits = {
   cacheTokens: { counts: 'tokens of KV cache', full: 'its KV cache is full' },
 }
 
-/** Of an LLM server that is full. Its steps take longer as its batch grows, so that only a full one shows its capacity. */
+/** Explains a full LLM server. Its steps take longer as its batch grows, so only a full server shows its capacity. */
 export function whyLlmIsFull(seen: Measured, part: string): Reason {
   const arriving = seen.arrivalRate(part)
   const served = seen.throughput(part)
@@ -113,7 +113,7 @@ export function whyLlmIsFull(seen: Measured, part: string): Reason {
   }
 }
 
-/** Of an LLM server that is the busiest part of a system that meets its objective. */
+/** Explains an LLM server that is the busiest part of a system that meets its objective. */
 export const whyLlmHolds = (seen: Measured, part: string, holds: string): Reason => ({
   part,
   headline: `${holds}. The busiest part, ${seen.name(part)}, is ${perCent(seen.metric(part, 'utilisation'))} full.`,
@@ -121,7 +121,7 @@ export const whyLlmHolds = (seen: Measured, part: string, holds: string): Reason
   bars: busyBars(seen, part),
 })
 
-/** Of an LLM server with room to spare, if the objective that is missed is about its tokens. */
+/** Explains an LLM server with spare capacity, if the missed objective is about its tokens. */
 export const whyLlmIsSlow = (seen: Measured, part: string): Reason => ({
   part,
   headline: `${seen.subject(part)} is too slow, though it is not full.`,

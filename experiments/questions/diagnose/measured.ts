@@ -119,7 +119,7 @@ export class Measured implements PartNames {
     return Math.max(this.metric(part, 'utilisation'), this.node(part).scaling ? 0 : this.metric(part, 'busiest'))
   }
 
-  /** Of some parts, the one with limited slots that is the busiest. */
+  /** The busiest of the given parts that have limited slots. */
   busiestOf(parts: readonly string[]): string | undefined {
     const limited = parts.filter((one) => this.slots(one) < Infinity && this.highestUtilisation(one) > 0)
     return limited.toSorted((a, b) => this.highestUtilisation(b) - this.highestUtilisation(a))[0]

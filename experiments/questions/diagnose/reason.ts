@@ -25,10 +25,10 @@ export interface Reason {
   readonly coversPeak?: true
   /** Set if the runs miss the objective only because they have no value of one of its metrics. */
   readonly isUnmeasured?: true
-  /** Of an objective that is met: whether its sentences give the share of calls that its part rejects. */
+  /** For an objective that is met: whether its sentences give the share of calls that its part rejects. */
   readonly statesRejections?: boolean
   readonly headline: string
-  /** Those that are undefined do not apply. */
+  /** Undefined sentences do not apply. */
   readonly sentences: readonly (string | undefined)[]
   readonly bars: readonly Bar[]
 }

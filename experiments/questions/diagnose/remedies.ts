@@ -1,4 +1,4 @@
-// Changes of one parameter that may mend what a diagnosis has found. `trials.ts` finds out which of them do.
+// Changes of one parameter that may fix what a diagnosis has found. `trials.ts` finds out which of them do.
 
 import { counted, inFull, quantity } from '../../../analysis/chart/amounts.ts'
 import { list } from '../../../analysis/methods/words.ts'
@@ -21,7 +21,7 @@ import { keyOf } from '../../../models/parts/setting-of.ts'
 /** A setting that misses an objective. */
 export interface Shortfall {
   readonly study: SingleRunStudy
-  /** Of its first replications, of which some miss the objective. */
+  /** The diagnosis of its first replications, of which some miss the objective. */
   readonly diagnosis: Diagnosis
   /** The levels of each factor of its study file. */
   readonly levels: Readonly<Record<string, readonly PlainValue[]>>

@@ -39,7 +39,7 @@ async function diagnoseWith(
     : diagnose(study.model, test.runs, objective, seen)
 }
 
-/** Of more faults than this, none is tried alone. */
+/** With more faults than this, no fault is tried alone. */
 const mostFaults = 6
 
 const faultNouns: Readonly<Record<PartFault['kind'], string>> = {

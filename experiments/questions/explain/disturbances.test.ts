@@ -19,7 +19,7 @@ function runWith(faults: System['faults'] = 'none', parameters: object = {}) {
   return { disturbances, windows, entries, series: () => simulate(model, { ...spec, intervals: horizon }).series! }
 }
 
-/** Of the seconds in which no window begins or ends: each, and whether it lies in one. */
+/** Each second in which no window begins or ends, and whether it lies in a window. */
 const wholeSeconds = (windows: readonly (readonly [number, number])[]): [number, boolean][] =>
   Array.from({ length: horizon }, (_, second) => second)
     .filter((second) => !windows.flat().some((time) => Math.floor(time) === second))

@@ -19,7 +19,7 @@ export interface Call {
   readonly span: number
   /** The instance that made it; -1 for a request. */
   from: number
-  /** Those of `spanFlags`, and `queued`. */
+  /** The flags of `spanFlags`, and `queued`. */
   flags: number
   /** In the order of their start. Undefined if the callee's span is lost, so that they are unknown. */
   calls: readonly Call[] | undefined

@@ -20,7 +20,7 @@ export interface CpuDemand {
   /** Cores of one pod: without any request, as far as that shows, and on average. */
   readonly idle: number
   readonly usage: number
-  /** Those that served, and the usage of the busiest over their mean. */
+  /** The number of pods that served requests, and the usage of the busiest pod divided by their mean usage. */
   readonly pods: number
   readonly skew: number
   /** The other pods, and whether each is still running. */

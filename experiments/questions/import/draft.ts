@@ -43,7 +43,7 @@ export interface ServiceDraft {
   /** The parts that it calls. */
   readonly called: readonly string[]
   readonly sizes: Sizes
-  /** Those of each instance in the spans. */
+  /** The pools of each instance in the spans. */
   readonly pools: readonly Pool[]
   readonly correlation: number | undefined
   readonly workload: Workload

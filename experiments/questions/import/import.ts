@@ -37,7 +37,7 @@ export interface ImportResult {
   /** Why it does not fit, as far as the traces show. */
   readonly cause: string | undefined
   readonly requests: number
-  /** Of the users, 1/s. */
+  /** Request rate of the users, 1/s. */
   readonly rate: number
   /** The users first, then the endpoints that they call, then the others. */
   readonly comparisons: readonly Comparison[]

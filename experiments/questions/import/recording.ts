@@ -27,7 +27,7 @@ export interface Sampling {
 /** A gap between exports is longer than the first time, s, and certainly if it is longer than the second. */
 function pausesOf(gaps: readonly number[]): [number, number] {
   const usual = sampleQuantile(sampleOf(gaps, 1000), 0.9)
-  // Of Poisson arrivals, one gap in 10^10 is ten times the 90th percentile.
+  // With Poisson arrivals, one gap in 10^10 is ten times the 90th percentile.
   const short = Math.max(2, 10 * usual)
   const long = Math.max(30, 100 * usual)
   const busy = gaps.filter((gap) => gap <= short)

@@ -184,7 +184,7 @@ function timesOf(lists: readonly (readonly unknown[])[]): { times?: number | str
   return { times: `empirical(${entries.join(', ')})` }
 }
 
-/** Of the requests that call both of two callees, the share in which they are so related; NaN if none does. */
+/** Among the requests that call both callees, the share with each relation; NaN without such requests. */
 function relationsOf(log: Log): Record<'before' | 'overlap', (a: Callee, b: Callee) => number> {
   const requests = log.map((calls) => groupBy(calls, ({ callee }) => callee))
   const relation = (holds: (a: Calls, b: Calls) => boolean) => (a: Callee, b: Callee) =>

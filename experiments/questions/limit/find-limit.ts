@@ -56,7 +56,7 @@ export interface Limit {
   readonly within: string
   /** For each of the first replications, ten at most, the farthest value tried at which its own run meets the objective. */
   readonly each: readonly (number | undefined)[]
-  /** Of the value that is shown to hold, or else of the one with most. */
+  /** Replications of the value that is shown to hold, or else of the value with the most replications. */
   readonly replications: number
   readonly runs: number
   /** Why it is undecided and what would decide it, and whatever else limits the answer; a sentence each. */

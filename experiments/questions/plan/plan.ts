@@ -65,7 +65,7 @@ export interface SizedPlan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts'
 
 /** The same with headroom and recovery. The headroom may add a doubt. */
 export interface Plan extends SizedPlan, Pick<PlanAnswer, 'runs'> {
-  /** Of the cheapest sizes; absent where the measurements do not reach that far. */
+  /** The headroom of the cheapest sizes; absent where the measurements do not reach that far. */
   readonly margin?: Headroom
   /** Recovery with the current sizes; empty unless the load ends and they fail under it. */
   readonly retries: readonly RetryOutcome[]

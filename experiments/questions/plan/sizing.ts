@@ -25,14 +25,14 @@ import { faultsValue, type Scenario } from './scenario.ts'
 export interface SizingQuestion {
   readonly scenario: Scenario
   readonly criterion: Criterion
-  /** Those of the parts that the objective depends on. */
+  /** The size parameters of the parts that the objective depends on. */
   readonly sizes: readonly SizeParameter[]
   readonly limits: readonly PartLimit[]
 }
 
 /** A set of sizes and its test. */
 export interface Candidate {
-  /** Those that differ from the present ones; empty: the system as it is. */
+  /** The sizes that differ from the present sizes; empty: the system as it is. */
   readonly sizes: Sizes
   /** By price, or in added slots. */
   readonly cost: number

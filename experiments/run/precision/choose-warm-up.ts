@@ -57,7 +57,7 @@ export function warmUpOfMetric(
 ): MetricWarmUp {
   const mean = ensembleMean(series)
   const known = mean.filter((value) => !Number.isNaN(value))
-  // Of something that hardly ever happens there is no series to speak of.
+  // A very rare event gives too few values for a series.
   if (known.length < Math.max(20, mean.length / 2)) return { cut: 0 }
   if (isGrowing(series)) return { cut: 0, flag: 'UNSTABLE' }
   const { cut, short } = mser(filled(mean, known[0]!), 5, atMost)

@@ -97,7 +97,7 @@ describe('a sequential sampler', () => {
     // 1 - 0.05^(1 / (10 n)) is 0.012 after 25 runs, 0.0099 after 30.
     expect(allocated({ absolute: 0.01 })).toEqual({ a: 30, b: 30 })
     expect(allocated({ relative: 0.1 })).toEqual({ a: 60, b: 60 })
-    // Of a share near 1 the bound is a small part.
+    // For a share near 1, the bound is small relative to the share.
     expect(allocated({ relative: 0.1 }, 1)).toEqual({ a: 10, b: 10 })
     expect(allocated({ relative: 0.1 }, 0, new Map([['a lost', 0]]))).toEqual({ a: 10, b: 60 })
   })

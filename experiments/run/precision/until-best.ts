@@ -55,7 +55,7 @@ export interface Judgement {
   readonly zone: number
   /** In the order of the design points. */
   readonly standings: readonly PointStanding[]
-  /** That with the best mean of those that are known to be within the zone of the best; undefined as long as there is none. */
+  /** The point with the best mean among the points known to be within the zone of the best; undefined until then. */
   readonly best: PointStanding | undefined
   /** Present if there is no answer until the times of some design points have ended. */
   readonly wantsLongerRuns?: true
@@ -139,7 +139,7 @@ function judge(
   const isChoice = !isLargest && noMeans.some((reason, i) => reason === undefined && !fails[i])
   const reasons = noMeans.map((reason, i) => reason ?? (isChoice && fails[i] ? 'UNANSWERED' : undefined))
   const most = systems.reduce((longest, { length }) => Math.max(longest, length), 0)
-  // Those that are out got no more replications.
+  // Eliminated design points got no more replications.
   const outs = new Set(systems.flatMap(({ length }, i) => (length < most || reasons[i] !== undefined ? [i] : [])))
   const firstMeans = systems.flatMap((values, i) =>
     reasons[i] === undefined ? [average(values.slice(0, firstOfBest).filter(Number.isFinite))] : [],

@@ -47,7 +47,7 @@ export interface MeasureOptions {
 export interface MeasuredCall {
   /** Processor time of the event loop, s. */
   readonly work: number
-  /** That time in turns: the first begins with the request, and each other one with bytes from a part. */
+  /** `work` divided into turns: the first begins with the request, and each later turn with bytes from a part. */
   readonly turns: readonly number[]
   /** Calls to parts from this request to the next. */
   readonly calls: number

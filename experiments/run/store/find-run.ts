@@ -88,7 +88,7 @@ async function runsIn(folder: string, id: string, ofTables: Manifest | undefined
   const isAsked = (each: string): boolean => each.startsWith(id)
   const runs = new Map<string, FoundRun>()
   const names = new Set<string>()
-  // Of records by several versions of the code the last one counts.
+  // If several versions of the code wrote records, the last record counts.
   for (const { record, writtenId, code } of savedRuns(folder, isAsked)) {
     // A journal may hold runs of several versions of a policy.
     const model = await modelOfResults(folder, record)

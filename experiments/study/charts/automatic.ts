@@ -27,7 +27,7 @@ function bestAxis(factors: readonly Factor[]): Factor | undefined {
   return factors.filter(isNumeric).toSorted((a, b) => b.levels.length - a.levels.length)[0] ?? factors[0]
 }
 
-/** Of factors that move in lockstep, the first stands for all, unless one of them repeats a level. */
+/** If factors move in lockstep, the first factor represents all, unless one of them repeats a level. */
 function standsFor(study: Pick<StudyDescription, 'factors'>, name: string): string {
   const first = lockstep(study, name)
   const repeats = study.factors.some((one) => one.steps !== undefined && lockstep(study, one.name) === first)

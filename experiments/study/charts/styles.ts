@@ -29,7 +29,7 @@ export function seriesNames(chart: ChartSpec, study: StudyDescription): Map<stri
       if (by.length > 0) return [label, seriesName(by.map((name) => at[name]!))] as const
       return [label || (chart.of === 'observations' ? observedName(metric) : metric), metric] as const
     })
-  // Of two entries with one name the later counts, so the first factor comes last.
+  // If two entries have the same name, the later entry wins, so the first factor comes last.
   const ofLevels = factors
     .toReversed()
     .flatMap((name) =>

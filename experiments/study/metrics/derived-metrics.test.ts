@@ -107,7 +107,7 @@ charts: [{ id: a, kind: line, x: arrivalRate, y: each }]`)
 
 describe('a percentile over runs', () => {
   it('lies between two order statistics', async () => {
-    // Of 10 fair coins at most one shows heads with probability 11/1024, and at most two with 56/1024 > 2.5 %.
+    // At most one of 10 fair coins shows heads with probability 11/1024, and at most two with 56/1024 > 2.5 %.
     const { x, verdict } = await resultsOf('median(meanWait)', 10)
     expect([x.low, x.estimate, x.high]).toEqual([2, 5.5, 9])
     expect(['x < 9.1', 'x < 8.9', 'x < 1.9'].map(verdict)).toEqual(['PASS', 'UNDECIDED', 'FAIL'])

@@ -173,7 +173,7 @@ function readReduction(
   if (control === undefined) return {}
   const declared = model.controls ?? []
   const names = [control].flat()
-  // Those of a system depend on its design points: see controls.ts.
+  // The controls of a system depend on its design points: see controls.ts.
   if (hasFormulas(model)) return { control: names }
   if (control === 'auto' && !declared.includes(control)) {
     if (declared.length > 0) return { control: declared.slice(0, mostControls(min)) }

@@ -88,7 +88,7 @@ function explainIssue(checked: Place, issue: z.core.$ZodIssue): StudyError {
       if (given === undefined) return place.source.error(path.slice(0, -1), `${name} is missing; ${all}`)
       return place.error(`${name} is ${show(given)}; ${all}.${didYouMean(String(given), designKinds)}`)
     }
-    // Of several allowed forms, the one whose outside fits is the one that was meant.
+    // Among several allowed forms, the user meant the form whose outer shape fits.
     const meant = issue.errors.filter((branch) => branch.every(isInside))
     // A key that is not known explains one that is missing.
     const first = meant[0]?.find(({ code }) => code === 'unrecognized_keys') ?? meant[0]?.[0]

@@ -43,7 +43,7 @@ export const ofEachClass = <P extends WorkloadSettings>(p: P): P[] =>
 /** The common names of the released metrics `meanResponse` and `p99Response`. */
 export const asLatency = { meanResponse: 'meanLatency', p99Response: 'p99Latency' } as const
 
-/** Those metrics under their common names. */
+/** `meanResponse` and `p99Response` under their common names. */
 export const latencyMetrics = {
   meanLatency: { ...requestMetrics.meanLatency, onRequest: true },
   p99Latency: { ...requestMetrics.p99Latency, onRequest: true, pooledWith: 'p99Response' },

@@ -54,7 +54,7 @@ interface Slowdowns {
 export type ByRow = (law: Law) => Law
 
 export class Workload<P extends WorkloadSettings, Demands> {
-  /** Of all requests. */
+  /** The account of all requests. */
   readonly account: RequestAccount
   private readonly sim: Simulation
   private readonly p: P

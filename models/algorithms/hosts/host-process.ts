@@ -27,7 +27,7 @@ export const noEvent: EventHandle = -1
 interface Task {
   readonly expire: () => void
   event: EventHandle
-  /** Of work: what was left at the last change of speed, s at full speed, and when that was, s. */
+  /** For work: the amount left at the last change of speed, s at full speed, and the time of that change, s. */
   readonly work?: { left: number; since: number }
 }
 
@@ -39,7 +39,7 @@ export class HostProcess implements Clock {
   private lastHandle = 0
   private readonly held = new Map<unknown, () => void>()
   private readonly hooks = { crash: [] as (() => void)[], restart: [] as (() => void)[], speed: [] as (() => void)[] }
-  /** That at which its work was last scheduled. */
+  /** The speed at which its work was last scheduled. */
   private speed: number
 
   constructor(network: ModelNetwork, host: number) {

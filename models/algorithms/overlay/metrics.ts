@@ -42,7 +42,7 @@ export const runningMetrics = {
   },
 } as const
 
-/** Of an overlay on a network. */
+/** The stretch metric of an overlay on a network. */
 export const stretch = {
   unit: '1',
   kind: 'number',

@@ -23,7 +23,7 @@ interface Lane<T> {
   newest: Place<T> | undefined
 }
 
-/** A queue by priority from which any call can leave, and in which groups of calls can be passed over. */
+/** A queue by priority from which any call can leave, and in which groups of calls can be skipped. */
 export class WaitingCalls<T> {
   private readonly lanes = new Map<string, Lane<T>>()
   private readonly places = new Map<T, Place<T>>()

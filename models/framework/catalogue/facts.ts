@@ -31,7 +31,7 @@ export interface ModelFacts {
   /** How long it runs unless told otherwise. */
   readonly run: string
   readonly claims: readonly ClaimFacts[]
-  /** Of a bundled model, whose modules are not in the package: see `sharedCode`. */
+  /** Present for a bundled model, whose modules are not in the package: see `sharedCode`. */
   readonly sharedCode?: readonly string[]
 }
 

@@ -33,11 +33,11 @@ export interface Metric {
   readonly kind?: 'share' | 'success' | 'utilisation' | 'number'
   /** Which values are better, for `meanwhile best` and a gate; `none` if that depends on the question. Default for times: the smallest. */
   readonly best?: 'smallest' | 'largest' | 'none'
-  /** Of a time that leaves out failed requests: the metric with the share of those that succeed. */
+  /** For a time that leaves out failed requests: the metric with the share of successful requests. */
   readonly success?: string
   /** In place of `success`: the metric with the share of those that fail. */
   readonly failure?: string
-  /** Of a time: the metric with the share of wrong answers, which the time includes. The metric of `failure` counts them too. */
+  /** For a time that includes wrong answers: the metric with their share. The metric of `failure` counts them too. */
   readonly wrong?: string
   /** The name of a key, such as `size`. `build` and `theory` then give a value for each of its levels, up to 200. */
   readonly by?: string
@@ -47,7 +47,7 @@ export interface Metric {
   readonly class?: string
   /** It is a time over a size, such as a slowdown, and a backlog flags it as it does a time. */
   readonly normalisedTime?: true
-  /** Of a time: a run without a value has had no such event. By default the time may not have ended, and is a lower bound. */
+  /** For a time: no value means no such event in the run. By default it means an unfinished time, a lower bound. */
   readonly optional?: true
   /**
    * The least possible value, such as 1 for a slowdown. Charts and tables clip confidence intervals there, unless a result lies

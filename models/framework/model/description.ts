@@ -16,7 +16,7 @@ export type StepOf =
       readonly times?: number | string
       /** Whether the repeats are made at once. */
       readonly parallel?: boolean
-      /** Of a group under `calls`: whether at most one of its steps is made, each with its `share`. */
+      /** For a group under `calls`: whether at most one of its steps is made, each with its `share`. */
       readonly exclusive?: boolean
       /** Whether the caller goes on without waiting for the step. */
       readonly async?: boolean

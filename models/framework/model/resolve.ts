@@ -155,7 +155,7 @@ export function refuseReplaced(model: Model, given: object, values: Readonly<Rec
 
 /** What follows the name of a parameter in a message: ` = 2.5: expected an integer`. */
 function refusal(input: unknown, { at, given, expected, found }: ValueProblem): string {
-  // Of a long list, what is wrong in it says more than the whole.
+  // In a long list, the wrong item says more than the whole list.
   const what = at.length === 0 ? ` = ${show(input)}` : `, ${placeText(at)} = ${show(given)}`
   return `${what}: expected ${expected}${found === undefined ? '' : ` (this ${found})`}`
 }

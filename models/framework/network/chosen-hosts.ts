@@ -56,7 +56,7 @@ export function candidatesOf(network: PlacedHosts, fault: SiteFault, place: stri
   return hosts === 'all' ? all : [...new Set(hosts)].map((index) => all[index]!)
 }
 
-/** Those of the candidates that `where` and `pick` choose now. */
+/** The candidate hosts that `where` and `pick` choose now. */
 export function chosenAmong(
   network: PlacedHosts,
   { where, pick }: SiteFault,

@@ -37,7 +37,7 @@ const reasons = {
 
 type Reason = keyof typeof reasons
 
-/** Of the short or the long messages since the warm-up: their least time, and what each reason would change, s. */
+/** For the short or the long messages since the warm-up: their least time, and what each reason would change, s. */
 type Times = Record<Reason | 'least', number>
 
 const noTimes = (): Times => ({

@@ -15,12 +15,12 @@ import { largest, siteBuilder } from './sites.ts'
 export interface Route {
   /** One way, s; Infinity while failed links leave no way. */
   readonly latency: number
-  /** Those of its links that have a limited bandwidth. */
+  /** The links of the route that have a limited bandwidth. */
   readonly limited: readonly number[]
   readonly links: ArrayLike<number>
 }
 
-/** Of an access link. */
+/** The direction of an access link. */
 export type Direction = 'upload' | 'download'
 
 const noRoute: Route = { latency: Infinity, limited: [], links: [] }

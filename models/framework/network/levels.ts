@@ -52,9 +52,9 @@ export interface Level {
   setUp(links: readonly number[], up: boolean): void
   /** Discards what a host that has crashed has queued at its uplink, if the outbox does not. */
   clearUplink?(host: number): void
-  /** Of a link of the topology. Absent if the level does not simulate them. */
+  /** Utilisation of a link of the topology. Absent if the level does not simulate these links. */
   utilisation?(link: number): number
-  /** Of an access link that has a bandwidth. */
+  /** Utilisation of an access link that has a bandwidth. */
   accessUtilisation(host: number, direction: Direction): number
   /** The packets that wait at a link, and those that its queue has dropped. */
   queueOf?(link: number): { readonly length: number; readonly drops: number }
@@ -123,7 +123,7 @@ export function latency(context: LevelContext): Level {
   const level = withTransfers(context, send, (from, to, bytes, onThrough, onSent) => {
     const clock = new StallClock(sim)
     const timing = record?.timing
-    /** That of its route when it was given to the carrier, s. */
+    /** The latency of the route when the transfer was given to the carrier, s. */
     let routeLatency: number | undefined
     let travel: ((latency: number) => void) | undefined
     let isSent = onSent === undefined

@@ -222,7 +222,7 @@ describe('lost packets', () => {
   })
 
   it('are counted at a full queue', () => {
-    // Of 10 datagrams at once, one is sent and 5 wait.
+    // When 10 datagrams arrive at once, one is sent and 5 wait.
     const messages = Array.from({ length: 10 }, () => [0, 0, 1, 1000])
     expect(carry({ ...dumbbell, level: 'packets', queue: 5 }, messages).responses['network.packetDrops']).toBe(0.4)
   })

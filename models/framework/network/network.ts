@@ -194,7 +194,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   private since: number
   /** The hosts whose messages are offered to the links by `offerEarly`, and so not when they are sent. */
   private readonly earlySenders = new Set<number>()
-  /** Of the message that is passing the fault layer. */
+  /** The callback of the message that is passing the fault layer. */
   private onSent: (() => void) | undefined = undefined
   private withdrawal: Withdrawal | undefined = undefined
 

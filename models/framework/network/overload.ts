@@ -49,7 +49,7 @@ type BusyPeriod = Readonly<Record<keyof typeof Period, number>>
 
 /** The numbers of a queue, which begin with its current period. They are one row, since V8 keeps each fraction of an object apart. */
 const Queue = {
-  /** Of the measured time: the backlog at its beginning, all work, and the variance of that if arrivals are random. */
+  /** In the measured time: the initial backlog, the total work, and its variance if arrivals are random. */
   firstBacklog: 10,
   work: 11,
   variance: 12,

@@ -36,7 +36,7 @@ interface PacketPath {
   lastArrival: number
   /** When a packet has last met a cut, s, unless one has passed since. */
   cutAt: number | undefined
-  /** Of the data of a recorded message. */
+  /** The timing of the data of a recorded message. */
   readonly timing: OnLinks | undefined
 }
 

@@ -236,7 +236,7 @@ export class Processors {
     else message.queueAt(from)
   }
 
-  /** Of the processor of a host, since the warm-up: the mean of its cores. */
+  /** Utilisation of a host's processor since the warm-up: the mean over its cores. */
   utilisation(host: number): number {
     return this.cores.get(host)?.utilisation ?? this.loads.utilisation(host)
   }

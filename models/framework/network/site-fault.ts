@@ -8,15 +8,15 @@ export interface SiteFault {
   readonly kind: 'partition' | 'link' | 'delay' | 'loss' | 'crash' | 'churn' | 'pause' | 'slow'
   readonly role?: string
   readonly sites?: Names
-  /** Of those that `role` and `sites` select, counted from 0. */
+  /** Indices among the hosts that `role` and `sites` select, counted from 0. */
   readonly hosts?: Targets
   /** A field or getter of a node. */
   readonly where?: string
   readonly pick?: number | { readonly share: number }
-  /** Of sites or roles, as are `from` and `to`. */
+  /** Groups of sites or roles. `from` and `to` also name sites or roles. */
   readonly groups?: readonly (Names | 'rest')[]
   readonly oneWay?: boolean
-  /** Of a crash: false if the hosts refuse connections meanwhile, as after the crash of a process. */
+  /** For a crash: false if the hosts refuse connections meanwhile, as after the crash of a process. */
   readonly silent?: boolean
   readonly between?: Names
   readonly from?: Names

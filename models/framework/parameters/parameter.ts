@@ -54,7 +54,7 @@ export interface Parameter<T = unknown> {
   }
   /** @internal Present if it also takes a mix: the parameter for each of its members. */
   readonly member?: Parameter
-  /** @internal Of a parameter that follows the members of a mix by `defaultBy`: how many of them it passes over. */
+  /** @internal For a parameter that follows the members of a mix by `defaultBy`: how many members it skips. */
   readonly skips?: number
   /** Whether it is a fraction of something, which the explorer shows in per cent. If absent, that goes by its `doc`. */
   readonly isShare?: boolean
@@ -76,7 +76,7 @@ export interface Parameter<T = unknown> {
   resolve(value: PlainValue): T
   /** @internal Present if it takes more than the number that `resolve` gives: see `widened.ts`. */
   varying?(value: PlainValue): unknown
-  /** @internal Of `byClass`: the parameters that a class may have its own values of. */
+  /** @internal For `byClass`: the parameters for which a class may have its own values. */
   readonly classKeys?: Parameters
   /** @internal Present if its value 0 means no limit. */
   readonly zeroIsUnlimited?: true

@@ -24,7 +24,7 @@ export interface ArrivingJob {
 export interface AdmittingServer {
   /** The jobs that it has admitted and that have not left. */
   readonly inside: number
-  /** Those of them that wait in its queue. */
+  /** The admitted jobs that wait in its queue. */
   readonly waiting: number
   /** How many it serves at once; Infinity without a limit. */
   readonly servers: number

@@ -6,9 +6,9 @@ import { defineDecision, duration, policy, startPolicy } from '../model/definiti
 export interface PoolReading {
   /** Its members, including those that are starting. */
   readonly size: number
-  /** Those that have started. */
+  /** The members that have started. */
   readonly ready: number
-  /** Those of `ready` that report nothing, because they are down. */
+  /** The members in `ready` that report nothing, because they are down. */
   readonly down: number
   /** The time-average number of busy members. */
   readonly busy: number

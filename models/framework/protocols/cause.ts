@@ -16,7 +16,7 @@ export class Cause {
   outer: Cause | undefined
   /** Its own and those of its branches. */
   messages = 0
-  /** Those of them that belong to no operation at or below it. */
+  /** The messages in `messages` that belong to no operation at or below this cause. */
   unclaimed = 0
   private readonly depth: number
   /** The node that has resumed here after the end of the operation, and from what. */

@@ -11,7 +11,7 @@ import { classNameOf, isOfSimulator, Snapshot } from './snapshot.ts'
 
 /** The first so many instances of a class are watched until the run ends. */
 const firstWatched = 64
-/** Of the later ones, one in so many is watched until it arrives. It is prime, so as not to keep step with a protocol. */
+/** One in this many later instances is watched until it arrives. A prime avoids keeping step with a protocol. */
 const samplingInterval = 499
 
 /** An instance in a message, and its state when that was sent. */

@@ -347,7 +347,7 @@ export class PendingCall extends Wait<unknown> implements Call<unknown> {
   hasEnded = false
   origin: SimulationError | undefined = undefined
   suspect: Suspect | undefined = undefined
-  /** Those who have begun to wait while another did. */
+  /** The waiters that began to wait while another was already waiting. */
   laterWaiters: Set<Waiter> | undefined = undefined
   protected readonly transport: Transport
   protected readonly life: Incarnation

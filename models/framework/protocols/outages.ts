@@ -8,7 +8,7 @@ export class Outages {
   private readonly sim: Simulation
   /** When those began that have not ended, the oldest first, s. */
   private readonly open: number[] = []
-  /** Of those that have ended in the measured time: their number, and the sum of their lengths, s. */
+  /** The number of outages that have ended in the measured time, and the sum of their lengths, s. */
   private ended = 0
   private endedTime = 0
 

@@ -245,7 +245,7 @@ export class Task {
   cause: Cause
   /** The number of operations that it has begun. */
   operations = 0
-  /** Of the method, or `a timer`. */
+  /** Name of the method, or `a timer`. */
   readonly name: string
   /** The message that has started it. */
   readonly request: Request | undefined

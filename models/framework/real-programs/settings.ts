@@ -1,5 +1,5 @@
 /**
- * The settings in which the five main models, TCP connections and Raft are held against real programs.
+ * The settings in which the five main models, TCP connections and Raft are compared with real programs.
  * `npm run bench -- real` runs each program in these settings and writes `measured.ts`; `claims.ts` turns the
  * measurements into claims of the models.
  * Values are in base units, because the programs get them as they stand. What a setting leaves out is the default of

@@ -22,7 +22,7 @@ const takeValues =
  */
 export function listReadersIn(statements: readonly AnyNode[], program: string): Map<string, boolean> {
   const found = new Map<string, boolean>()
-  // That of a random stream only reads. A program that has this word only in calls has no `pick` of its own.
+  // A random stream's `pick` only reads. A program that has this word only in calls has no `pick` of its own.
   const trustsPick = !/\bpick\b/.test(program.replaceAll('.pick(', ''))
   for (const statement of statements)
     fullAncestor(statement, (node, _, ancestors) => {

@@ -63,7 +63,7 @@ interface Names {
   readonly assigned: Set<string>
   /** Its functions and methods. */
   readonly functions: Set<string>
-  /** Those that may give a wait, and the variables and fields that may hold one of them. */
+  /** The functions that may return a wait, and the variables and fields that may hold such a function. */
   readonly givingWaits: Set<string>
   /** Whether one of these is given to one of its functions, so that any parameter may be one. */
   readonly passesGenerators: boolean

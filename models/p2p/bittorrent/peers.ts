@@ -29,7 +29,7 @@ export class Peers {
   host = new Int32Array(64)
   /** 1 for a leecher that uploads nothing by choice. */
   freeRider = new Uint8Array(64)
-  /** Of a leecher: the place of its choker in `leecherChoking`. */
+  /** For a leecher: the index of its choker in `leecherChoking`. */
   choker = new Uint8Array(64)
   /** 1 once its choker has answered with weights. */
   weighs = new Uint8Array(64)

@@ -162,7 +162,7 @@ export class Services {
       if (slot === Slot.none || choker.slot[half] !== Slot.none) continue
       if (!this.canBegin(half, server, peer)) continue
       if (!choker.hasNoSlots(server) && choker.wants(half, server, slot)) this.begin(half, slot)
-      // That question may have got the first answer with weights.
+      // The call of `wants` may have got the first answer with weights.
       if (choker.hasNoSlots(server)) this.idle.push(server)
     }
   }

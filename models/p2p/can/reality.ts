@@ -101,7 +101,7 @@ export class Reality {
     }
   }
 
-  /** Of a zone and its neighbours the largest, itself if none is larger. */
+  /** The largest among a zone and its neighbours; the zone itself if no neighbour is larger. */
   private largestAround(zone: number): number {
     const { partition, near } = this
     partition.neighbours(zone, near)

@@ -116,7 +116,7 @@ function nearLatency(p: Chord): number | undefined {
 export function nearTrips(size: number, candidates: number): number {
   // By the number of nodes from here to the predecessor of the key.
   const times = new Float64Array(size)
-  /** By the finger of a span, with each of its candidates; one beyond the predecessor is passed over for the next shorter finger. */
+  /** By the finger of a span, with each candidate; a candidate beyond the predecessor yields to a shorter finger. */
   const through = (span: number, left: number): number => {
     const k = Math.min(candidates, span)
     const usable = Math.min(k, left - span + 1)

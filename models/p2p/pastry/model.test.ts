@@ -116,7 +116,7 @@ describe('the theory of tables', () => {
     expect(entries(1, 4)).toBe(0)
     // The other one has its place in one row.
     expect(entries(2, 4)).toBeCloseTo(1, 12)
-    // Of three with digits of one bit: the others share a row with probability 1/3, as they are on the same side then.
+    // Three nodes with one-bit digits: the other two share a row with probability 1/3, when they are on the same side.
     expect(entries(3, 1)).toBeCloseTo(2 - 1 / 3, 12)
   })
 

@@ -8,7 +8,7 @@ export class Flood {
   readonly sent: Int32Array
   /** Messages of all clusters. */
   forwarded = 0
-  /** Of these, messages to clusters that had the query. */
+  /** The forwarded messages that went to clusters that already had the query. */
   duplicates = 0
   /** Clusters that the last query has reached, the one that asks included. */
   tail = 0

@@ -163,7 +163,7 @@ describe('super-peers that fail', () => {
     const traffic = new Traffic(rules, completeOverlay(2), equalClusters(8, 2, 2), stream())
     traffic.up[1] = 1
     traffic.replace(1, 4)
-    // Of the three others one is a super-peer.
+    // One of the three other peers is a super-peer.
     expect([traffic.up[1], traffic.received[1], traffic.sent[1], traffic.clientSent]).toEqual([2, 3000, 1000, 2000])
   })
 })

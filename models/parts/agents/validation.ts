@@ -34,7 +34,7 @@ const overTurns = (turns: number, of: (k: number) => number): number =>
 /** The prompts of ten turns together. */
 const prompts = 10 * 2000 + ((10 * 9) / 2) * (2 + 500)
 
-/** Those of their tokens that a server has not seen before. */
+/** The tokens of these prompts that a server has not seen before. */
 const fresh = 2000 + 9 * 500
 
 /** A call succeeds if the network loses neither the request nor the answer. */

@@ -90,7 +90,7 @@ describe('a balancer', () => {
     const [a = 0, b = 0, c = 0] = spread({ policy: 'weighted', weights: '1:8' }, 3, times(1000))
     expect(b).toBeGreaterThan(700)
     expect(Math.abs(a - c)).toBeLessThan(60)
-    // Of a list everybody is known by name, copies may come and go.
+    // The members of a list are known by name, whereas copies may come and go.
     const sim = new Simulation({ seed: '1' })
     const two = { name: 'balancer', policy: 'weighted', calls: stations(sim, 2).members }
     expect(() => new Balancer(sim, { ...two, weights: '3:1:2' })).toThrow(

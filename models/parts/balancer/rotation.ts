@@ -46,7 +46,7 @@ export class Rotation {
   private members: readonly Service[] = []
   private all: readonly Server[] = []
   private usable: readonly Server[] = []
-  /** Those of `usable` that a first attempt may go to. */
+  /** The servers in `usable` that a first attempt may go to. */
   private preferred: readonly Server[] = []
   /** The same by name; made on demand, for `replicas`. */
   private usableByName: ReadonlyMap<string, Server> | undefined = undefined
@@ -81,7 +81,7 @@ export class Rotation {
     return this.usable
   }
 
-  /** Those of the servers in rotation that hold the key of a job, in the order of the ring. */
+  /** The servers in rotation that hold the key of a job, in the order of the ring. */
   availableFor({ key }: Job): readonly Server[] {
     const { available, among, p } = this
     if (p.replicas === Infinity) return available

@@ -41,7 +41,7 @@ describe('a circuit breaker', () => {
 
   it('asks for as many successful probes as it is told', () => {
     const ends = callsAt(breaker({ failures: 1, probes: 2 }), [0, 1, 11, 12, 13, 30])
-    // Of the two probes at 11 and 12 s one fails.
+    // One of the two probes at 11 and 12 s fails.
     expect(reasons(ends)).toEqual([undefined, 'refused', undefined, 'refused', 'open', undefined])
     // The probe at 11 s succeeds; while that at 22 s lasts, no third one may pass.
     expect(reasons(callsAt(breaker({ failures: 1, probes: 2 }), [0, 1, 11, 22, 23])).at(-1)).toBe('open')

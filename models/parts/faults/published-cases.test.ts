@@ -54,7 +54,7 @@ describe('a system that broke', () => {
     const lost = (rate: number, policy: string): number =>
       1 -
       responses(model, { 'clients.rate': rate, 'balancer.policy': policy }, 5, 5 + 10_000 / rate)['clients.success']!
-    // Of 10 000 requests: the share is known to 2 percentage points.
+    // With 10 000 requests, the share is known to 2 percentage points.
     for (const rate of [100, 800]) expect(Math.abs(lost(rate, 'random') - 0.1)).toBeLessThan(0.02)
     for (const [rate, share] of [
       [100, 0.19],

@@ -34,7 +34,7 @@ export class Scheduler {
   private readonly order: typeof byArrival
   /** Cancelled sequences stay in it until they reach its head. */
   private readonly queue: SortedLine<Sequence>
-  /** Those that have arrived since the next step was planned. */
+  /** The sequences that have arrived since the next step was planned. */
   private readonly late: Sequence[] = []
   private arrivals = 0
 

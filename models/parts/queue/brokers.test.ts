@@ -100,7 +100,7 @@ describe('a queue like RabbitMQ', () => {
 })
 
 describe('a queue like Kafka', () => {
-  // Of two partitions, the keys 1 and 3 have one, and the key 2 has the other.
+  // With two partitions, the keys 1 and 3 share one partition, and the key 2 has the other.
   const keyed = [{ key: 1, fails: 1 }, { key: 3 }, { key: 2 }, { key: 2 }]
   const topic = { like: 'kafka', partitions: 2, pause: '5s' }
 

@@ -75,7 +75,7 @@ class Consumer {
 
 /** Each message is assigned to one consumer, and waits for it even if others are free. */
 abstract class Assigned {
-  /** Those beyond `count` have been removed, and only finish their work. */
+  /** The consumers beyond `count` have been removed, and only finish their work. */
   protected readonly all: Consumer[] = []
   protected count = 0
   private readonly start: Start

@@ -218,7 +218,7 @@ const byPriority = (a: Message, b: Message): number => a.job.priority - b.job.pr
 
 /** The messages that no consumer has, in the order of their delivery. */
 class Backlog {
-  /** Those that can be delivered. */
+  /** The messages that can be delivered. */
   private readonly ready: Line<Message> | SortedLine<Message>
   /** By group, the messages that wait for an earlier one; undefined without ordering. */
   private readonly behind: Map<number, Line<Message>> | undefined

@@ -29,7 +29,7 @@ interface Callers extends Limits {
   readonly seen: Seen | undefined
   /** How long they wait for a permit, s. */
   readonly wait: number
-  /** Those in flight, under a concurrency limit. */
+  /** The calls in flight, under a concurrency limit. */
   out: number
 }
 

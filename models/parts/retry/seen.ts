@@ -36,7 +36,7 @@ export const observe = observations(
       attempts,
       lateAnswers,
       ended,
-      /** Those of the cancelled jobs too. */
+      /** Includes the attempts of cancelled jobs. */
       attemptsOfEnded,
       cancelled,
       unserved,

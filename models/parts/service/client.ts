@@ -174,7 +174,7 @@ export class Client {
       throw new RangeError(
         `${this.service}.client.replicas is ${p.replicas}, but a zone may have no replica of a key: expected zones.routing: any.`,
       )
-    // That latency lies in front of the balancer, so the policy would hear from its servers too early.
+    // The client's latency lies in front of the balancer, so the policy would hear from its servers too early.
     const problem = `${this.service}.client.latency delays only calls. Give the system a network, or zones with a latency, instead`
     const origin = { part: this.copy, ...(p.latency.mean > 0 && { problem }) }
     const balancer = new Balancer(this.sim, options, new ReadyCopies(this.sim, copies, this.placement), origin)

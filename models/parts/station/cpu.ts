@@ -23,7 +23,7 @@ export class Cpu {
   readonly cores: ProcessorSharing
   /** The most cores that it can use on average. */
   readonly limit: number
-  /** That limit over time: 0 once the copy is gone. */
+  /** `limit` over time: 0 once the copy is gone. */
   readonly available: TimeWeighted
   private readonly sim: Simulation
   private readonly seen: ReturnType<typeof observePeriods>

@@ -46,7 +46,7 @@ const usageOf = (copies: readonly Limited[] = []): number =>
 
 /** The statistics of an `EndpointStation`, or of all its copies together. */
 export class EndpointStationSeen extends StationSeen {
-  /** Of all endpoints together. */
+  /** The responses of all endpoints together. */
   readonly responses: EndpointSeen
   readonly cpuWaits: Tally
   readonly throttledWaits: Tally

@@ -3,7 +3,7 @@ import type { Simulation } from '../../../engine/index.ts'
 /** A job at a server, as a pause sees it. */
 interface Visit {
   readonly isWorking: boolean
-  /** Of the event that ends its work. */
+  /** The slot of the event that ends its work. */
   slot: number
   goOn(left: number, paused: number): void
 }

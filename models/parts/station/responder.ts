@@ -19,7 +19,7 @@ export class StationResponder implements Responder {
   readonly sim: Simulation
   /** Undefined if the station admits all jobs. */
   admitter: Admitter | undefined = undefined
-  /** Of the last job that it has served. */
+  /** The times of the last job that it has served. */
   last: Times = { wait: 0, work: 0 }
   private readonly station: Responding
   private readonly chosen: ChosenAdmission

@@ -29,7 +29,7 @@ export class Scheduler implements QueueDiscipline<RuledVisit>, Order {
   readonly working = new Set<SlicedVisit>()
   /** The same under a built-in discipline with many servers, as long as the ranks of all change at one rate. */
   private byRank: HighestRanked<SlicedVisit> | undefined
-  /** That rate, per second of service. */
+  /** The rate at which these ranks change, per second of service. */
   private readonly drift: number
   /** Whether ranks may be sums or differences of times, and so have rounding errors. */
   private readonly isRounded: boolean
@@ -125,7 +125,7 @@ export class Scheduler implements QueueDiscipline<RuledVisit>, Order {
     const top = this.byRank?.highest(this.isRounded ? 1e-9 * (this.sim.now + this.largestWork) : 0)
     for (const visit of top === undefined || top.some(({ isDone }) => isDone) ? this.working : top) {
       const rank = this.rankOf(visit)
-      // Of equal ones, the last to start. A job whose work ends in this instant is left alone.
+      // Among equal ranks, the last job to start is the victim. A job whose work ends in this instant is left alone.
       if (this.isAbove(rank, next.rank) && !this.isAbove(highest, rank) && !visit.isDone)
         [victim, highest] = [visit, rank]
     }

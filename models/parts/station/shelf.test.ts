@@ -54,7 +54,7 @@ const settings = fc.record({
   deadline: fc.constantFrom(Infinity, 1.5),
   cancels: fc.constantFrom('nothing', 'queued', 'all'),
   room: fc.constantFrom(Infinity, 80),
-  /** Of an outer caller, who cancels all. */
+  /** The patience of an outer caller, who cancels everything. */
   patience: fc.constantFrom(Infinity, 0.7),
 })
 

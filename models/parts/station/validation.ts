@@ -57,7 +57,7 @@ const longRun = { warmUp: 100, horizon: 10_100, replications: 20 }
 
 const wait = erlangWait(36, 0.1, 4)!
 
-/** Of a second station with room for two: none, one or two inside, and two with a third that is blocked before it. */
+/** States of a second station with room for two: 0, 1 or 2 jobs inside, and 2 with a third blocked before it. */
 const tandem = birthDeath(
   3,
   () => 100,

@@ -38,7 +38,7 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
 
   describe('a crash of the server', () => {
     it('fails the calls of its outage', () => {
-      // Of 4000 calls, the standard deviation of the share is 0.007.
+      // With 4000 calls, the standard deviation of the share is 0.007.
       const { success } = run(stream, '{kind: crash, role: server, at: 10s, for: 10s}', 40)
       expect(Math.abs(success! - (1 - 10 / 40))).toBeLessThan(0.025)
     })

@@ -56,7 +56,7 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
   describe('a crash of the server', () => {
     it('fails the requests of its outage', () => {
       const { responses } = result(stream, '{kind: crash, role: server, at: 10s, for: 10s}', 40)
-      // Of 2000 requests, the standard deviation of the share is 0.01.
+      // With 2000 requests, the standard deviation of the share is 0.01.
       expect(Math.abs(responses['success']! - (1 - 10 / 40))).toBeLessThan(0.03)
       expect(responses['rejection']).toBeCloseTo(1 - responses['success']!, 3)
       expect(responses['processes']).toBeCloseTo(8 * (1 - 10 / 40), 9)
@@ -177,7 +177,7 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
 
   it('a request needs both of its messages', () => {
     const { responses } = result({ ...stream, brokenAfter: 0.01 }, '{kind: loss, probability: 20%}', 40)
-    // Of 2000 requests, the standard deviation of the share is 0.011.
+    // With 2000 requests, the standard deviation of the share is 0.011.
     expect(Math.abs(responses['success']! - 0.8 * 0.8)).toBeLessThan(0.035)
     expect(responses['rejection']).toBeCloseTo(1 - responses['success']!, 2)
   })

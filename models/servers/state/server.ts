@@ -24,7 +24,7 @@ export function makeServer(sim: Simulation, p: Settings, clients: CopyHolders) {
     up: true,
     /** Messages about consistency, in either direction: validations, fetches, requests for approval and answers. */
     consistency: sim.counter('consistency messages'),
-    /** Of these, requests to read and their replies. */
+    /** The consistency messages that are read requests or their replies. */
     extensions: sim.counter('extension messages'),
     /** Leases (promises to tell a client before its file changes) and callbacks (leases without expiry) in force. */
     records: sim.timeWeighted('records'),

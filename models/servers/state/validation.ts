@@ -13,7 +13,7 @@ const atClient = (term: number): number => Math.max(0, term - (0.001 + 2 * 0.000
 
 const run = { warmUp: 100, horizon: 3100, replications: 10 }
 
-/** Of all messages without leases 30 % are about consistency: 2 R of 2 R / 0.3. */
+/** Without leases, 30 % of all messages are about consistency: 2 R of 2 R / 0.3. */
 const otherTraffic = (2 * table2.readRate * 0.7) / 0.3
 
 const relative = (sharing: number, term: number): number => relativeLeaseLoad({ ...table2, sharing }, atClient(term))

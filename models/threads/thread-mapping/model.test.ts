@@ -96,7 +96,7 @@ describe('threads', () => {
     expect(run({ ...three, cores: 4 }, 7.25)['throughput']).toBe(6 / 7.25)
     expect(run(three, 7.75)['meanCycle']).toBe(7.5)
     expect(run(three, 15.25)['throughput']).toBe(6 / 15.25)
-    // That alone may be all that takes time.
+    // Creating the threads may be all that takes time.
     expect(run({ ...three, cpu: '0s' }, 1.75)['meanCycle']).toBe(1.5)
   })
 

@@ -46,7 +46,7 @@ describe('a page', () => {
   })
 
   it('asks for what the browser does not have, or may not use as it is', () => {
-    // Of 40 things it has 20, and may use 5 of these: 15 replies without a body, and 20 with one of 1000 bytes.
+    // The cache has 20 of 40 files, and may use 5 of them: 15 replies without a body, and 20 with 1000 bytes.
     const things = { objects: 39, htmlSize: 1000, objectSize: 1000, cached: 0.5, fresh: 0.25 }
     const { requests, bytes } = run(things)
     expect([requests, bytes]).toEqual([35, 20_000])

@@ -14,7 +14,7 @@ export interface Question {
   readonly prompt: Prompt
   /** The caller's `max_tokens`, as it was given. */
   readonly maxOutput?: unknown
-  /** Those that the model may call in this answer. */
+  /** The tools that the model may call in this answer. */
   readonly tools?: readonly Tool[]
   /** Whether it has to call one. */
   readonly needsTool?: boolean

@@ -24,7 +24,7 @@ import { responses } from './responses.ts'
 import { mixed } from './draft.ts'
 import { openai } from './providers.ts'
 
-/** Of text-embedding-3-small. */
+/** The dimensions of text-embedding-3-small. */
 const usualDimensions = 1536
 const mostDimensions = 16_384
 /** The most that OpenAI gives. */

@@ -66,7 +66,7 @@ export class Exchange implements HttpCall {
   private stream: BodyStream | undefined = undefined
   /** Tokens of the attempt that has come furthest. */
   private generated = 0
-  /** Of the first attempt that has generated a token. */
+  /** The cache usage of the first attempt that has generated a token. */
   private cacheUsage: CacheUsage | undefined = undefined
   private isServed = false
   private isOver = false

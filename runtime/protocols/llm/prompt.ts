@@ -26,7 +26,7 @@ export const tokensIn = (text: string): number => Math.ceil(text.length / charac
 
 /** The end of a block of a prompt: a tool, a message, or a part of a message. */
 interface BlockEnd {
-  /** Of the prompt up to here. */
+  /** Number of tokens in the prompt up to here. */
   readonly tokens: number
   readonly hash: number
   /** The block as it was sent, which may have a breakpoint for the cache. */

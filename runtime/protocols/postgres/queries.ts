@@ -6,7 +6,7 @@ import { type ClientMessage, type Fields, int16, int32, message, type SqlError }
 
 interface Prepared {
   readonly statement: Statement
-  /** Of its parameters; 0 or absent where the client leaves that to the server. */
+  /** The types of its parameters; 0 or absent where the client leaves that to the server. */
   readonly types: readonly number[]
 }
 

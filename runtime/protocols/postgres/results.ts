@@ -132,7 +132,7 @@ function tableOf(rows: readonly Row[], selected: readonly string[]): Table {
   const declared = [...new Set(rows.flatMap((row) => Object.keys(row)))]
   const names = !selected.includes('') && selected.some((name) => declared.includes(name)) ? selected : declared
   const columns = names.map((name) => ({ name, type: typeOfColumn(rows, name) }))
-  // Of no table, of any length, without a modifier, as text.
+  // Each column belongs to no table, has any length and no modifier, and is sent as text.
   const described = columns.flatMap(({ name, type }) => [
     name,
     Buffer.concat([int32(0), int16(0), int32(type), int16(-1), int32(-1), int16(0)]),

@@ -64,7 +64,7 @@ class PostgresSession implements Session {
   private output: Buffer[] = []
   /** Messages that no query has asked for, until the connection is idle. */
   private readonly pushed: Buffer[] = []
-  /** Those that are still in the network, where they must not overtake each other. */
+  /** The pushed messages that are still in the network, where they must not overtake each other. */
   private readonly onTheWay: Buffer[] = []
   private isBusy = false
   /** After an error in an extended query, messages are ignored until the next Sync. */

@@ -19,7 +19,7 @@ const units: Readonly<Record<string, number>> = { us: 0.001, s: 1000, min: 60_00
 export class SessionState {
   /** Idle, in a transaction, or in one that has had an error. */
   status: 'I' | 'T' | 'E' = 'I'
-  /** Of the running transaction, oldest first. */
+  /** The changes of the running transaction, oldest first. */
   readonly changes: Change[] = []
   /** The settings with which the connection began. */
   readonly initial = new Map<string, string>()

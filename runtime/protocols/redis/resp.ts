@@ -62,7 +62,7 @@ export const map = (entries: readonly (readonly [Reply, Reply])[]): Reply =>
 /** Cuts the bytes of a client into commands. */
 export class CommandReader {
   private text = ''
-  /** Of the command that is incomplete: its words so far, and how many it has. */
+  /** The words of the incomplete command so far, and how many words it has in all. */
   private words: string[] = []
   private expected = 0
 

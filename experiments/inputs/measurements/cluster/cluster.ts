@@ -14,7 +14,7 @@ export type Identity = Partial<Record<'cluster' | 'namespace' | 'workload' | 'po
 /** What the traces and the user say of a service. */
 export interface Traced {
   readonly name: string
-  /** Of the processes that wrote its spans. */
+  /** The identities of the processes that wrote its spans. */
   readonly identities?: readonly Identity[]
   /** The address at which it is called, if it writes no spans. */
   readonly host?: string | undefined
@@ -68,13 +68,13 @@ export interface Traffic {
 
 /** What manifests state of a service. */
 export interface Workload {
-  /** Those that get calls. */
+  /** The replicas that get calls. */
   readonly replicas?: number | undefined
   /** The calls of the busiest replica over the mean, by the weights of routes. */
   readonly skew?: number | undefined
   /** The application first, as far as it is known. */
   readonly containers?: readonly Container[]
-  /** Of all containers of a pod together. */
+  /** CPU limit of all containers of a pod together. */
   readonly podLimit?: number | undefined
   readonly autoscaler?: Autoscaler | undefined
   /** By caller, as in `Traced.callers`. */

@@ -17,7 +17,7 @@ export interface Series {
   readonly path: string
   /** `usage` and `limit` are in cores, `counter` in CPU seconds, and `share` is a fraction of the limit. */
   readonly kind: 'usage' | 'counter' | 'share' | 'limit' | 'quota' | 'period'
-  /** Of the metric or the column. `rate()` and `sum()` drop it. */
+  /** Name of the metric or the column. `rate()` and `sum()` drop it. */
   readonly name: string | undefined
   readonly labels: Labels
   /** Whether cores are assumed. */

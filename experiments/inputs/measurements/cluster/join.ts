@@ -116,7 +116,7 @@ export function joinServices<T extends Named>(
   return { matched, joins }
 }
 
-/** Those of a group that are in the namespace and the cluster of a service. That of a manifest may be set when it is applied. */
+/** The members of a group in a service's namespace and cluster. A manifest may get its namespace when applied. */
 function inOnePlace<T extends Named>(service: Traced, group: T[], source: string): T[] {
   const { name, given, host = '', identities = [] } = service
   const ofSpans = identities.length > 0 ? identities : [{ namespace: /([^.]+)\.svc\b/.exec(host)?.[1] }]

@@ -25,11 +25,11 @@ export interface Fields {
 
 /** What the fields of a format mean. */
 export interface Meaning {
-  /** That of a server ends with "access log": several such files are parts of one log. */
+  /** The name of a server's format ends with "access log": several such files are parts of one log. */
   readonly name: string
   /** Whether the time of a line is the start or the end of its request. */
   readonly logged: 'start' | 'end'
-  /** Of the latencies, where the format fixes it. */
+  /** Unit of the latencies, where the format fixes it. */
   readonly unit?: string | undefined
   /** Otherwise: what to call them in a message, and their likely unit, if there is one. */
   readonly unclear?: {

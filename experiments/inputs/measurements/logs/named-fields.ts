@@ -18,7 +18,7 @@ type Keys = Readonly<Partial<Record<LogField, string | undefined>>>
 interface JsonFormat extends Partial<Meaning> {
   /** Keys that show the program. The first is that of the latency. */
   readonly signs: readonly [latency: string, other: string]
-  /** Those that `logFields` does not know. */
+  /** The keys that `logFields` does not know. */
   readonly keys?: Keys
   /** Failures that the status does not show. */
   readonly failed?: (value: (key: string) => string) => boolean

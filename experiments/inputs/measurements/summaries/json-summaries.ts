@@ -112,7 +112,7 @@ function loadOfOha(text: string): RunSummary['load'] | undefined {
   return option('q') > 0 ? { rate: option('q') } : { clients: (option('c') || ohaConnections) * (option('p') || 1) }
 }
 
-/** Of `--summary-export`, and of `handleSummary`, which has the numbers under `values`. */
+/** Reads the output of `--summary-export`, and of `handleSummary`, which has the numbers under `values`. */
 const k6: Reader = (result, place, notes) => {
   const metrics = objectAt(result.metrics)
   const metric = (name: string): Json => objectAt(objectAt(metrics[name]).values ?? metrics[name])
@@ -144,7 +144,7 @@ const k6: Reader = (result, place, notes) => {
   }
 }
 
-/** Of `vllm bench serve --save-result`. */
+/** Reads the output of `vllm bench serve --save-result`. */
 const vllm: Reader = (result, place) => {
   const times = Object.entries(result).flatMap(([key, value]) => {
     const metric = key.endsWith('_ms') ? latencyMetric(key) : undefined
@@ -163,7 +163,7 @@ const vllm: Reader = (result, place) => {
   return { place, load, duration, requests, failed: requests - completed, mean: NaN, percentiles: [], times }
 }
 
-/** Of `vegeta report -type=json`. Its times are in ns, and `wait` is the time for the last response. */
+/** Reads `vegeta report -type=json`. Its times are in ns, and `wait` is the time for the last response. */
 const vegeta: Reader = (result, place) => {
   const latencies = objectAt(result.latencies)
   const requests = numberAt(result.requests)

@@ -14,7 +14,7 @@ interface Called {
   /** Its place in `Built.parts`. */
   readonly index: number
   readonly hasCopies: boolean
-  /** Of its copies; Infinity if that changes. */
+  /** Number of its copies; Infinity if that changes. */
   readonly count: number
   /** The most jobs in one copy; Infinity if there is no such limit for certain. */
   readonly room: number

@@ -34,7 +34,7 @@ export interface Framed {
   readonly hasCounts?: true
   /** Why the question is about one run, if the user has not said so. */
   readonly unsteady?: string
-  /** Of the plain runs that chose the defaults. */
+  /** Number of events in the plain runs that chose the defaults. */
   readonly events: number
 }
 

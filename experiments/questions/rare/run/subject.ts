@@ -12,7 +12,7 @@ import { folderOfStudy } from '../../../study/files/saved-study.ts'
 
 /** The design points that a question is asked of. */
 export interface RareSubject extends PlannedStudy, Partial<Pick<Study, 'content'>> {
-  /** Of the study, or of the model. */
+  /** Name of the study, or of the model. */
   readonly name: string
 }
 

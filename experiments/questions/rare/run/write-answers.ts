@@ -66,7 +66,7 @@ export async function writeAnswers(
     answers: answers.map((answer, i) => ({ ...answer, parameters: points[i] })),
   }
   writeWholeFile(join(folder, 'rare.json'), `${JSON.stringify(record, undefined, 2)}\n`)
-  // Those of an earlier question would be taken for these.
+  // The charts of an earlier question would be mistaken for charts of this question.
   for (const id of ['probability', 'mean-time'])
     for (const format of ['svg', 'png', 'pdf', 'txt']) rmSync(join(folder, `${id}.${format}`), { force: true })
   if (answers.length === 1) return []

@@ -43,7 +43,7 @@ export interface Draw {
   readonly second: number
   readonly value: number
   phase: Phase
-  /** Of its event: when it was scheduled and is due, s, and the ratio of its delay to the variate. */
+  /** When its event was scheduled and is due, s, and the ratio of the event's delay to the variate. */
   start: number
   due: number
   scale: number
@@ -53,7 +53,7 @@ export interface Draw {
 export interface Hidden {
   readonly draw: Draw
   readonly least: number
-  /** That of the draw at the time. */
+  /** The phase of the draw at the time. */
   readonly phase: Phase
 }
 

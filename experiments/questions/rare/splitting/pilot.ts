@@ -209,7 +209,7 @@ class Trials {
   count = 0
   /** The level that all have reached. */
   floor = Infinity
-  /** Those that reached the given level; without one, those that rose above the floor or reached the target. */
+  /** The trials that reached the given level or, if no level is given, rose above the floor or reached the target. */
   readonly risen: Trial[] = []
   /** Some of the others, if no level is given. */
   atFloor: Trial[] = []

@@ -17,7 +17,7 @@ export interface Gauge {
  */
 export interface RareQuestion {
   readonly model: Model
-  /** Those that differ from the defaults of the model. */
+  /** The parameters that differ from the defaults of the model. */
   readonly parameters: Readonly<Record<string, PlainValue>>
   /** Time from which the level counts, s. Every replay repeats the warm-up. */
   readonly warmUp: number

@@ -34,7 +34,7 @@ export interface StoredRun extends Window, Pick<Run, 'eventList'> {
   readonly label: string
   /** A value may be a policy. */
   readonly parameters: Readonly<Record<string, unknown>>
-  /** Of a run with a preset: a hash of the values that this sets. */
+  /** For a run with a preset: a hash of the values that the preset sets. */
   readonly presetHash?: string
 }
 

@@ -35,7 +35,7 @@ export const mostKept = { messages: 100_000, ofOperation: 1000 }
 /** The calls of one name that have timed out. Times are sums, in seconds. */
 export interface TimeOuts {
   count: number
-  /** Those whose replies came after all, their time-outs, and the time that they would have needed. */
+  /** The calls whose replies arrived after all, their time-outs, and the time that they would have needed. */
   late: number
   allowed: number
   needed: number
@@ -99,7 +99,7 @@ export class MessageRecord implements Recorder {
   private readonly missed = new WeakMap<object, Missed[]>()
   /** By host. */
   private readonly queues = new Map<number, ProcessorQueue>()
-  /** Of work at a processor whose speed can change: its method, and that behind which it waits. */
+  /** For work at a processor whose speed can change: its method, and the method behind which it waits. */
   private readonly works = new WeakMap<object, { readonly method: string; behind?: string | undefined }>()
   private next: Naming | undefined = undefined
   private begun = 0

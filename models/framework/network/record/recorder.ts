@@ -35,7 +35,7 @@ export interface RecordedOperation {
   /** The first that were sent on its behalf while it was open, and the number of all. */
   readonly messages: RecordedMessage[]
   sent: number
-  /** Those of its calls, also off its critical path. */
+  /** The time-outs of its calls, including calls off its critical path. */
   readonly timeOuts: Segment[]
   /** The operation of which it is a part. */
   readonly outer: RecordedOperation | undefined
@@ -65,7 +65,7 @@ export interface Segment {
   readonly link?: number | undefined
   /** The message that is under way, if any. */
   readonly message?: RecordedMessage | undefined
-  /** Of the message that has timed out, or of the method behind which it waits at a processor. */
+  /** Name of the message that has timed out, or of the method behind which it waits at a processor. */
   readonly name?: string | undefined
 }
 
@@ -82,7 +82,7 @@ export interface OnLinks {
 
 /** What a network and its model tell the record of their run. */
 export interface Recorder {
-  /** Of the message that is being handed to the links. */
+  /** The timing of the message that is being handed to the links. */
   timing: OnLinks | undefined
   /**
    * Is told of all traffic, also that of a model which sends no messages.

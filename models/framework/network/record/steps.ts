@@ -43,7 +43,7 @@ export interface Step {
   /** Present in the events that only move a message on. */
   readonly timing?: SegmentSource
   previous: Step | undefined
-  /** Of a process that is woken: its step before the wait, and when that began, s. */
+  /** For a process that is woken: its step before the wait, and when the wait began, s. */
   own?: Step | undefined
   readonly since?: number
   isCut?: true

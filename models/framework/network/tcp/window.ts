@@ -16,7 +16,7 @@ export interface Burst {
   acknowledgedAt: number
   /** Whether the faults of the way back have been applied to that time. */
   isDelayed: boolean
-  /** Those that widen the window. It is lowered before `acknowledgedAt` if some are lost. */
+  /** The segments that widen the window. The number is lowered before `acknowledgedAt` if some are lost. */
   acknowledged: number
   next: Burst | undefined
 }

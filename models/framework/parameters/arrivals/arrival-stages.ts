@@ -42,7 +42,7 @@ function withLengths(kind: 'steps' | 'ramp', parts: readonly string[]): readonly
   const last = parts.at(-1) ?? ''
   const { before, after } = { ...each.exec(last)?.groups }
   const isDuration = !isBare(last) && typeof caught(ValueProblem, () => parseQuantity(last, 's')) === 'number'
-  // Of a ramp through more than two values it would be unclear whether it is the length of one stage or of all.
+  // In a ramp through more than two values, it would be unclear whether this is the length of one stage or of all.
   const length = before ?? after ?? (kind === 'ramp' && parts.length === 3 && isDuration ? last : undefined)
   if (length === undefined) {
     if (isDuration && parts.length > 1)

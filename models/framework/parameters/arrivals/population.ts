@@ -65,7 +65,7 @@ function changing(value: PlainValue): ChangingPopulation {
   const [kind, inside] = formOf(value)!
   const { points, period, ends } = stagesOf(kind, inside)
   const changes = kind === 'steps' ? points : oneByOne(points)
-  // Of the changes of one instant the last counts, and the end of a period is the beginning of the next.
+  // The last change of an instant counts, and the end of a period is the beginning of the next period.
   const distinct = changes.filter(([time], i) => time < period && time !== changes[i + 1]?.[0])
   return { clients: new Schedule(distinct, { period }), saidUntil: ends }
 }

@@ -9,7 +9,7 @@ export type Spread = number | 'round-robin'
 /** Copies of a G/G/c queue without a limit, below their capacity. Times are in units of the mean service time. */
 export interface OpenQueue {
   readonly copies: number
-  /** Of each copy. */
+  /** Servers of each copy. */
   readonly servers: number
   /** Utilisation, in (0, 1). */
   readonly load: number
@@ -25,7 +25,7 @@ export interface OpenQueue {
 export interface Waiting {
   /** In units of the mean service time. */
   readonly mean: number
-  /** That a job has to wait. */
+  /** The probability that a job has to wait. */
   readonly probability: number
 }
 

@@ -53,7 +53,7 @@ export interface Met {
   readonly waitProbability: number
   /** Mean, s. */
   readonly wait: number
-  /** Of those that wait, the mean number of departures that they wait for, and its squared coefficient of variation. */
+  /** The mean number of departures that a waiting job waits for, and its squared coefficient of variation. */
   readonly ahead: number
   readonly aheadScv: number
   /** Their departure rate over `departures`, by their number. */

@@ -24,7 +24,7 @@ import { scvOf } from '../times/time.ts'
  * `inStep` and `closedCopies` are set from single systems.
  */
 export const weights = {
-  // Of a mean wait. `doubtOf` has the condition under which each applies.
+  // Weights for the error of a mean wait. `doubtOf` has the condition under which each applies.
   always: 0.025,
   service: 0.03,
   arrivals: 0.08,
@@ -44,13 +44,13 @@ export const weights = {
   repeated: 0.035,
   rarity: 0.2,
   saturated: 0.12,
-  /** Of a rare wait, in service times. */
+  /** The error of a rare wait, in service times. */
   floor: 0.06,
   /** The part of the error of the calls that counts again in the wait for a held server. */
   held: 0.2,
-  /** Of what a join adds to the slowest branch. */
+  /** The weight for the error of what a join adds to the slowest branch. */
   fork: 0.18,
-  // Of what waits add to a percentile.
+  // Weights for the error of what waits add to a percentile.
   tail: 0.26,
   repeatedTail: 0.14,
   meanInTail: 0.6,
@@ -71,16 +71,16 @@ export interface Solved {
 
 /** The stated errors of a visit. Only what is exact has an error of 0. */
 export interface Errors {
-  /** Of its arrival rate, relative. */
+  /** Relative error of its arrival rate. */
   rate: number
-  /** Of its mean times, s. */
+  /** Error of its mean times, s. */
   wait: number
   served: number
   response: number
-  /** Of the fraction of its jobs that its queue rejects, and that fail anywhere. */
+  /** Error of the fraction of its jobs that its queue rejects, and that fail anywhere. */
   lost: number
   failure: number
-  /** Of the fraction of jobs on which its guard acts. */
+  /** Error of the fraction of jobs on which its guard acts. */
   guard: number
   /** The fraction of its jobs that may never end, because a capacity at it or behind it is approximate. */
   stall: number

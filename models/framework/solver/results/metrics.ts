@@ -36,11 +36,11 @@ const meanSession = (t: Totals): FormulaValue => {
 
 /** How each quantity follows from the visits to a part. Percentiles are in `values.ts`. */
 export const quantities: Readonly<Record<FormulaQuantity, (totals: Totals) => FormulaValue | undefined>> = {
-  // Of any part.
+  // Metrics of any part.
   calls: (t) => t.calls,
   failed: (t) => t.failed,
   meanTime: (t) => t.meanTime,
-  // Of a pool of servers.
+  // Metrics of a pool of servers.
   utilisation,
   working: (t) => (slotsOf(t) < Infinity ? t.busy(slotsOf(t), true) : undefined),
   busiest: (t) => (t.copies === 1 ? utilisation(t) : undefined),
@@ -54,7 +54,7 @@ export const quantities: Readonly<Record<FormulaQuantity, (totals: Totals) => Fo
       t.methodOfWait,
       1,
     ),
-  // Of clients.
+  // Metrics of clients.
   meanLatency: (t) =>
     t.mean(
       ({ response }) => response.ok.mean,
@@ -77,7 +77,7 @@ export const quantities: Readonly<Record<FormulaQuantity, (totals: Totals) => Fo
     const rate = t.calls.value / t.visits[0]!.role.source!.requests!
     return stated(rate * value, rate * (high - value), method)
   },
-  // Of a cache.
+  // Metrics of a cache.
   hits: (t) =>
     t.visits.every((visit) => writesOf(visit) === 1)
       ? undefined
@@ -94,7 +94,7 @@ export const quantities: Readonly<Record<FormulaQuantity, (totals: Totals) => Fo
       (_, visit) => errorOfPasses(visit),
     ),
   writesOn: (t) => t.perSecond(writesOf),
-  // Of a part that loses messages, or has a guard.
+  // Metrics of a part that loses messages, or has a guard.
   lost(t) {
     const { probability = 0 } = t.visits[0]!.role.loss ?? {}
     return stated(probability * (2 - probability), 0, 'traffic equations')

@@ -135,7 +135,7 @@ class Round {
     this.isDamped = isDamped
   }
 
-  /** Of closed-loop clients, 1/s. */
+  /** The throughput of closed-loop clients, 1/s. */
   throughputOf(limit: Limit): number {
     return this.subnetwork(limit).whole.at(limit.population)
   }

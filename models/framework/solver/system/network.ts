@@ -27,7 +27,7 @@ export interface Visit {
   excessAfter: number
   /** The mean number of other calls that the job of a call makes to this part shortly before or after it. */
   repeats: number
-  /** Of its calls alone, and of all that the caller waits for. */
+  /** The response of its calls alone, and the response of everything that the caller waits for. */
   called: Response
   response: Response
   /** From the start of service to the end of its calls. */
@@ -83,7 +83,7 @@ export interface Inflow {
   readonly visits: Visit[]
   /** The fraction of its jobs that are rejected, or under overload never served. */
   lost: number
-  /** That an admitted job has to wait. */
+  /** The probability that an admitted job has to wait. */
   waitProbability: number
   wait: Time
   /** By the number of its jobs: how fast they leave, relative to exponential service without other jobs. */

@@ -177,7 +177,7 @@ class PortCall extends Crossing {
   /** Whether its port counts it as on the network, and as a request that it has to answer. */
   private isCarried = false
   private isExpected = false
-  /** Of its last message. */
+  /** The withdrawal of its last message. */
   private withdrawal: Withdrawal | undefined = undefined
 
   constructor(port: Port, job: Job) {
@@ -190,7 +190,7 @@ class PortCall extends Crossing {
     this.from = job[atHost]
   }
 
-  /** That of its message. */
+  /** The name of its message. */
   get name(): string {
     if (this.stage !== 'reply' || this.outcome === undefined) return this.stage
     return this.port.host.isUp ? 'error' : 'reset'

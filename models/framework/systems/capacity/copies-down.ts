@@ -35,7 +35,7 @@ function copiesDown(outages: readonly Outage[], node: SystemPart, all: number): 
     const { parts, pick } = outage
     const affected = struckBy(outage, node, all)
     if (pick === undefined) for (const name of affected) named.add(name)
-    // Of a pick among several parts it is not known which one it strikes.
+    // A pick among several parts may strike any of them.
     else if (parts.every((name) => poolOf(name) === part))
       picked += pickedCount(pick, affected.includes(part) ? all : affected.length)
   }

@@ -3,7 +3,7 @@ import { system } from '../../../parts/index.ts'
 import { resolveParameters } from '../../model/resolve.ts'
 import type { System } from '../../model/description.ts'
 
-/** Of a server that does 100/s, when the load exceeds that, and how many servers that would take. */
+/** For a server that handles 100/s: when the load exceeds this rate, and how many servers it would need. */
 function overloadBy(rate: string, faults: System['faults'] = 'none', horizon?: number): unknown {
   const parts = {
     clients: { part: 'open-clients', rate, calls: 'web' },

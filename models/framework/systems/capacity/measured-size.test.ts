@@ -124,7 +124,7 @@ it('names the visibility time-out of a queue whose jobs outlast it, and makes a 
 })
 
 it('makes the consumers that it advises for partitions depend on equal loads', () => {
-  // Of six consumers, two would have two partitions, and be overloaded.
+  // With six consumers, two would have two partitions each, and be overloaded.
   expect(
     warningsOf({
       clients: { part: 'open-clients', rate: 50, calls: 'queue' },

@@ -188,7 +188,7 @@ describe('a part that is overloaded', () => {
       })
       return model.overloads!(resolveParameters(model, {}).resolved).map((one) => one.enough)
     }
-    // Of M/M/7 with an offered load of 4.8, 0.28 exp(-2.2 x 100 / 120) = 5 % wait longer than 100 ms, and 1 % of M/M/8.
+    // In M/M/7 with an offered load of 4.8, 0.28 exp(-2.2 x 100 / 120) = 5 % wait over 100 ms; in M/M/8, 1 %.
     expect(enough('10s')).toEqual([6])
     expect(enough('100ms')).toEqual([8])
   })
@@ -219,7 +219,7 @@ describe('a part that is overloaded', () => {
       })
       return model.overloads!(resolveParameters(model, {}).resolved).map((one) => one.enough)
     }
-    // Of M/M/5 with an offered load of 4.5, 0.76 exp(-0.5 t / 60 ms) wait longer than t: 2 % for 440 ms, and none to speak of for 10 s.
+    // In M/M/5 at offered load 4.5, 0.76 exp(-0.5 t / 60 ms) wait longer than t: 2 % for 440 ms, about 0 for 10 s.
     expect(enough('10060ms')).toEqual([5])
     expect(enough('500ms')).toEqual([6])
   })

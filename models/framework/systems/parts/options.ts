@@ -38,7 +38,7 @@ export function readOptions<P extends Parameters>(
 }
 
 /**
- * Those of some options that are parameters of one part.
+ * The options that are parameters of one part.
  * @param prefix of their names among the options, such as `client.`
  */
 export function ownOptions<P extends Parameters>(parameters: P, options: object, prefix = ''): PartOptions<P> {

@@ -165,7 +165,7 @@ export class Placements {
         if (!isReplaced(copy)) copies.set(hosts.get(copy), (copies.get(hosts.get(copy)) ?? 0) + 1)
       const cost = (host: Host): number =>
         (copies.get(host) ?? 0) + (lost.includes(host.site!) ? present.length + 1 : 0)
-      // Of free hosts the first, and of taken ones that with the oldest copy.
+      // Prefers the first free host, and among occupied hosts the host with the oldest copy.
       const isBetter = (a: Host, b: Host): boolean =>
         cost(a) < cost(b) || (cost(a) === cost(b) && copies.has(a) && takenAt.get(a)! < takenAt.get(b)!)
       best = all.reduce((other, host) => (isBetter(host, other) ? host : other))

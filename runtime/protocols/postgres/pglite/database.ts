@@ -35,7 +35,7 @@ export interface Session {
   readonly pin: string | undefined
   /** When it last ran a statement, s. */
   readonly activeAt: number
-  /** Those that outlast transactions. */
+  /** The locks that outlast transactions. */
   sessionLocks: readonly Lock[]
   /** These, and those of its transaction. */
   readonly locks: readonly Lock[]
@@ -69,7 +69,7 @@ export interface Wait {
   readonly isQueued?: boolean
   /** It is repeated when one of these releases something. */
   readonly holders: readonly Session[]
-  /** Of `pg_sleep`, s. */
+  /** The duration of `pg_sleep`, s. */
   readonly sleep?: number
 }
 
@@ -201,7 +201,7 @@ export class Database {
   }
 
   /**
-   * Those for whose locks a session waits, also through others.
+   * The sessions for whose locks a session waits, directly or through other sessions.
    * @param inQueues whether a wait behind another in a queue counts
    */
   awaitedBy(session: Session, inQueues: boolean): Set<Session> {

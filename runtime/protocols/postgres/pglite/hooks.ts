@@ -3,7 +3,7 @@
 
 export const release = {
   version: '0.6.4',
-  /** Of pglite.wasm. */
+  /** The hash of pglite.wasm. */
   sha256: 'c1a3ac5a4d29723133b4fdff6dc8ea7d0e2754dd3820992ca72a525a35cb7ad8',
 }
 

@@ -43,7 +43,7 @@ export type Execute = (words: readonly string[]) => Reply
 
 export class Interpreter {
   private readonly lua: Lua
-  /** Of the script that runs. */
+  /** Runs the commands of the current script. */
   private execute: Execute = () => null
 
   /** @param engine in base64; undefined if none is installed */
