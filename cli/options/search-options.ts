@@ -22,7 +22,11 @@ export function addSearchOptions(command: Command): Command {
       '--within <difference>',
       'tolerance around each threshold of the objective, such as 2% or 5ms (default: 5% for whole numbers and plans, else none)',
     )
-    .option('--at-most <n>', 'replications after which a setting is left undecided (default: 1000)', positiveInteger)
+    .option(
+      '--at-most <n>',
+      'maximum number of replications before a setting is left undecided (default: 1000)',
+      positiveInteger,
+    )
     .option(
       '--results <folder>',
       'folder for the saved runs, from which a search resumes (default: results/.searches/<model>)',

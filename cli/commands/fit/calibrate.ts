@@ -12,15 +12,19 @@ export function addCalibrate(program: Command): void {
     .option('--unit <unit>', 'unit of the request times in a log, such as ms, if its format does not fix it')
     .option(
       '--unknown <names...>',
-      'parameters to find, such as web.work,database.servers; of a distribution its mean, and with web.work.cv its shape',
+      'parameters to find, such as web.work,database.servers; for a distribution, web.work is its mean and web.work.cv its shape',
     )
     .option('--servers <n>', 'without a study: the number of servers, workers or threads, if known', positiveInteger)
     .option(
       '--vary <name>',
-      'the clients, or the parameter of a model, that the measured load sets, if there are several',
+      'which clients or model parameter the measured load applies to, if there are several candidates',
     )
     .formerly('--load <name>')
-    .option('--set <name=value...>', 'override parameters of the study; of an unknown, its starting value', [])
+    .option(
+      '--set <name=value...>',
+      'override parameters of the study, or set the starting value of an unknown parameter',
+      [],
+    )
     .option('--out <file>', 'write the study with the calibrated values', outputFile)
     .option(
       '--results <folder>',
@@ -31,7 +35,7 @@ export function addCalibrate(program: Command): void {
     .option('--no-chart', 'draw no chart')
     .option(
       '--requests <n>',
-      'simulated requests per load and setting; more narrow the intervals (default: 12000 to 50000)',
+      'simulated requests per load and setting; more requests give narrower confidence intervals (default: 12000 to 50000)',
       positiveInteger,
     )
     .takes('seed', 'json', 'jobs', 'memory')
@@ -39,10 +43,7 @@ export function addCalibrate(program: Command): void {
       ['meanwhile calibrate shop.yaml --measured test.csv --unknown web.work,db.servers', 'find two unknowns'],
       ['meanwhile calibrate --measured access.log --servers 8 --out shop.yaml', 'make a first study from a log'],
     ])
-    .addHelpText(
-      'after',
-      'Exit code 2 if the model does not fit, or if that is undecided; --out is written all the same.\n',
-    )
+    .addHelpText('after', 'Exit code 2 if the model does not fit, or if that is undecided; --out is still written.\n')
     .action(async (study: string | undefined, options: CalibrateOptions) => {
       await (await import('./calibrate-study.ts')).calibrateStudy(study, options)
     })

@@ -6,24 +6,24 @@ export function addImport(program: Command): void {
   program
     .command('import')
     .argument('<traces...>', 'files or folders of traces: OTLP, Jaeger or Zipkin JSON, or a table of spans')
-    .description('make a study of your services from their traces, and measure its error')
+    .description('build a study of your services from their traces, and measure how closely it matches them')
     .option('--cpu <file...>', 'CPU usage of the pods while they were traced: JSON of Prometheus, or CSV')
-    .option('--cpu-unit <unit>', 'unit of that usage, if the file does not say: cores, m, or % of a core')
+    .option('--cpu-unit <unit>', 'unit of the CPU usage, if the file does not state it: cores, m, or % of a core')
     .option(
       '--manifests <path...>',
       'manifests of Kubernetes and Istio: copies, limits, autoscalers, time-outs and retries',
     )
     .option(
       '--join <service=workload...>',
-      'the workload of a service, as api=shop/api-web or api=api:php-fpm with a container, or api=none',
+      'match a service to its Kubernetes workload: api=shop/api-web, api=api:php-fpm (with a container), or api=none',
     )
     .option(
       '--sampling <share>',
-      'share of the requests that the traces hold, such as 10% (default: what they say, or all)',
+      'fraction of the requests that were traced, such as 10% (default: as stated in the traces, or all)',
     )
     .option('--rate <rate>', 'in place of --sampling: the true rate of all requests, such as 200/s')
     .option('--out <file>', 'the study to write', outputFile, 'imported.yaml')
-    .option('--force', 'replace that study if it exists')
+    .option('--force', 'overwrite the study file if it exists')
     .option('--no-chart', 'draw no chart of the errors')
     .takes('json')
     .examples([
@@ -32,7 +32,7 @@ export function addImport(program: Command): void {
     ])
     .addHelpText(
       'after',
-      'Exit code 2 if the model does not fit, or if that is undecided; the study is written all the same.\n',
+      'Exit code 2 if the model does not fit, or if that is undecided; the study is still written.\n',
     )
     .action(async (traces: string[], options: ImportOptions) => {
       await (await import('./import-report.ts')).importAndReport(traces, options)

@@ -20,7 +20,7 @@ export function addMeasure(program: Command): void {
     )
     .option(
       '--utilisation <share>',
-      'load at which the times are to hold, as a share of the capacity that single requests show',
+      'load at which to measure, as a fraction of the capacity estimated from single requests',
       fraction,
       0.7,
     )
@@ -28,7 +28,7 @@ export function addMeasure(program: Command): void {
     .takes('json')
     .examples([
       ['meanwhile measure checkout.yaml', 'a line for each box of the study'],
-      ['meanwhile measure checkout.yaml --samples work.csv', 'also keep the single values'],
+      ['meanwhile measure checkout.yaml --samples work.csv', 'also save the time of each request'],
     ])
     .action(async (study: string, options: MeasureCommandOptions) => {
       const { measureAndReport } = await import('./measure-report.ts')

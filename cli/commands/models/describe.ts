@@ -24,10 +24,12 @@ export function addDescribe(program: Command): void {
   program
     .command('describe')
     .argument('<model>', 'model name (area/name), path of your own model or study, or kind of part, such as station')
-    .description('show the parameters and metrics of a model or part, and the answer by formula of a system')
+    .description(
+      'show the parameters and metrics of a model or part, and the answer by formula (queueing theory) for a system',
+    )
     .option(
       '--set <name=value...>',
-      'parameter values for the answer of a system, also of those that its study varies, or the network of a model',
+      'set parameters for the answer by formula of a system, including varied parameters, or set the network of a model',
       [],
     )
     .option(
@@ -40,7 +42,7 @@ export function addDescribe(program: Command): void {
       ['meanwhile describe station', 'parameters and metrics of a part'],
       ['meanwhile describe code', 'keys and metrics of a box that runs your own code'],
       ['meanwhile describe my-system.yaml', 'how the parts of a system call each other, and its answer by formula'],
-      ['meanwhile describe my-system.yaml --set web.servers=8', 'the answer with another value'],
+      ['meanwhile describe my-system.yaml --set web.servers=8', 'the answer by formula with 8 web servers'],
       ['meanwhile describe p2p/chord --set network.topology=transit-stub', 'sites, links and latencies of a network'],
     ])
     .action(describe)

@@ -10,10 +10,13 @@ export function addList(program: Command): void {
       '[word]',
       'list only models and studies with this word in their name, title or sources, such as queueing or Kleinrock',
     )
-    .description('list the models, the five main ones first, and the other bundled studies')
-    .option('--all', 'list every model and study; without it or a word, a terminal gets one screen')
+    .description('list the models (the five main models first) and the other bundled studies')
+    .option(
+      '--all',
+      'list every model and study (default in a terminal: a one-screen overview, unless you give a word)',
+    )
     .examples([
-      ['meanwhile list', 'the main models, your own, and the subjects of the others'],
+      ['meanwhile list', 'the main models, your own models, and the other subject areas'],
       ['meanwhile list --all', 'all names and titles'],
       ['meanwhile list queueing', 'queueing models only'],
       ['meanwhile describe queueing/mmc', 'details of one model'],

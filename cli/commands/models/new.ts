@@ -16,7 +16,7 @@ export function addNew(program: Command): void {
     .examples([
       ['meanwhile new study my-pool --from threads/thread-pool', 'create a short study of a model'],
       ['meanwhile new model queueing/md1', 'create a runnable model to edit'],
-      ['meanwhile new policy p2p/chord fingerChoice', 'create a policy, and a study against the built-in ones'],
+      ['meanwhile new policy p2p/chord fingerChoice', 'create a policy, and a study against the built-in policies'],
     ])
   command
     .command('study')
@@ -47,7 +47,7 @@ export function addNew(program: Command): void {
     .argument('<model>', 'model name, kind of part, or study with a system')
     .argument('[parameter]', 'the parameter that takes the policy, if there are several')
     .argument('[name]', 'name of the two files, without an extension', 'my-policy')
-    .description('create a working policy, and a study that compares it with the built-in ones')
+    .description('create a working policy, and a study that compares it with the built-in policies')
     .examples([
       ['meanwhile new policy p2p/bittorrent pieceSelection', 'writes my-policy.ts and my-policy.yaml'],
       ['meanwhile new policy cache policy sieve', 'writes sieve.ts and sieve.yaml'],

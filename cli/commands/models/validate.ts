@@ -33,8 +33,8 @@ export function addValidate(program: Command): void {
     .addHelpText(
       'after',
       'A value fits if it is inside the 99.9 % confidence interval of the mean, or within the tolerance (by default 1 %).\n' +
-        'A claim agrees if its value fits and a value that is a quarter off does not. For a share near 1, the value with\n' +
-        'twice the remainder must not fit either: 99.8 % for 99.9 %. An expected 0, or a share of 1, is exact.\n' +
+        'A claim agrees if its value fits and a value that is 25 % off does not. For a fraction near 1, the value with\n' +
+        'twice the distance to 1 must not fit either: 99.8 % for 99.9 %. An expected 0, or a fraction of 1, must match exactly.\n' +
         'A claim that a metric is lower or higher with one setting than with another agrees if the interval of the paired\n' +
         'difference, using common random numbers, lies on that side of 0.\n' +
         'The probability of a rare event is estimated by splitting, in one thread.\n',

@@ -56,11 +56,11 @@ export function addChart(program: Command): void {
     .command('chart')
     .argument('<results>', 'results folder, or the study whose results are in results/<study>')
     .argument('[ids...]', 'ids of the charts and figures to draw (default: all)')
-    .description('draw the charts of a study, or another one with --x and --y, from saved results; nothing is run')
-    .option('--x <name>', 'for another chart: the factor or metric on its x axis')
-    .option('--y <metric...>', 'for another chart: the metrics on its y axis', moreNames)
-    .option('--by <factor...>', 'for another chart: one or two factors whose levels become curves', moreNames)
-    .addOption(new Option('--kind <kind>', 'for another chart: its kind (default: line, or bar)').choices(askedKinds))
+    .description('draw the charts of a study, or a new chart with --x and --y, from saved results; nothing is run')
+    .option('--x <name>', 'for a new chart: the factor or metric on its x axis')
+    .option('--y <metric...>', 'for a new chart: the metrics on its y axis', moreNames)
+    .option('--by <factor...>', 'for a new chart: one or two factors whose levels become curves', moreNames)
+    .addOption(new Option('--kind <kind>', 'for a new chart: its kind (default: line, or bar)').choices(askedKinds))
     .addOption(
       new Option('--theme <name>', 'chart theme: light is in colour; print is black, grey and hatched').choices(
         chartThemes,

@@ -27,12 +27,14 @@ export function addCompare(program: Command): void {
       [],
     )
     .option('--metric <name...>', 'compare only these metrics')
-    .option('--one-sided', 'fail only on what got worse: NO-WORSE, WORSE or INCONCLUSIVE')
+    .option('--one-sided', 'fail only if a metric gets worse: NO-WORSE, WORSE or INCONCLUSIVE')
     .addOption(
-      new Option('--smallest <metric...>', 'one-sided, and smaller is better for these metrics').implies(oneSided),
+      new Option('--smallest <metric...>', 'metrics for which smaller is better; implies --one-sided').implies(
+        oneSided,
+      ),
     )
     .addOption(
-      new Option('--largest <metric...>', 'one-sided, and larger is better for these metrics').implies(oneSided),
+      new Option('--largest <metric...>', 'metrics for which larger is better; implies --one-sided').implies(oneSided),
     )
     .option('--all', 'also list metrics that are identical')
     .takes('json')
@@ -46,7 +48,7 @@ export function addCompare(program: Command): void {
     .takes('jobs')
     .addHelpText(
       'after',
-      '\nWithout b, the results are compared with their previous tables, and a revision with the working tree.\n\n' +
+      '\nWithout b, results are compared with their previous tables, and a git revision is compared with the working tree.\n\n' +
         'Verdicts, for each metric at each design point:\n' +
         '  IDENTICAL     bit-for-bit equal in every replication\n' +
         '  EQUIVALENT    the difference is within the margin, by default 2 % of the mean (two one-sided t-tests at 5 %)\n' +
@@ -56,9 +58,9 @@ export function addCompare(program: Command): void {
         'With --one-sided, the tests are one-sided for each metric that has a better direction:\n' +
         '  NO-WORSE      better, or worse by less than the margin (exit code 0)\n' +
         '  WORSE         significantly worse (exit code 3)\n' +
-        'It judges the metrics that --metric or the study names, or else what the clients see, and shows the rest.\n' +
-        'A named metric that has changed and has no direction is INCONCLUSIVE.\n' +
-        'The margin of a share refers to its small side: 5 % of a success rate of 99 % is 0.05 points.\n' +
+        '--one-sided judges the metrics that --metric or the study names, or else the client metrics, and only shows the rest.\n' +
+        'If a named metric has changed and neither smaller nor larger is better, its verdict is INCONCLUSIVE.\n' +
+        'For a fraction p, the margin applies to the smaller of p and 1 - p: 5 % of a success rate of 99 % is 0.05 points.\n' +
         'Runs with equal seeds are compared in pairs, which detects much smaller changes. Percentiles are pooled over all\n' +
         'replications, as in summary.csv, using journal.ndjson. Without that file, the means of the per-run percentiles are\n' +
         'compared, and the output says so.\n\n' +

@@ -42,7 +42,10 @@ export function addExport(program: Command): void {
     )
     .examples([
       ['meanwhile export results/queueing/mmc --long', 'results/queueing/mmc/long.csv'],
-      ['meanwhile export results/threads/thread-pool --requests', 'requests.csv, with the factors in front'],
+      [
+        'meanwhile export results/threads/thread-pool --requests',
+        'requests.csv, with the factors in the first columns',
+      ],
       ['meanwhile export results/queueing/mmc --dat', 'runs.dat and summary.dat'],
       ['meanwhile export results/queueing/mmc --parquet --out /tmp/mmc.parquet', ''],
     ])

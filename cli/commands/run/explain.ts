@@ -40,7 +40,7 @@ export function addExplain(program: Command): void {
     .addOption(
       new Option(
         '--until <condition>',
-        'objective of a system: in place of the timeline, find why it is missed and which changes are enough',
+        'objective of a system: in place of the timeline, find why the objective is missed and which changes would meet it',
       ).conflicts('intervals'),
     )
     .option('--results <folder>', 'with --until: folder for the saved runs (default: results/.searches/<model>)')

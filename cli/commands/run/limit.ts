@@ -23,13 +23,17 @@ export function addLimit(program: Command): void {
     .description('find the highest load that a system sustains, or the fewest servers that it needs')
     .requiredOption(
       '--vary <parameter>',
-      'parameter to search over: a number, or an arrival pattern such as bursts(...), which is scaled by a factor; or load, one factor for all clients of a system',
+      'parameter to search over: a number, or an arrival pattern such as bursts(...), which is scaled by a factor; or "load", which scales all clients of a system by one factor',
     )
     .requiredOption('--until <condition>', "objective that must hold: a condition on metrics, such as 'p99Wait < 1s'")
     .option('--smallest', 'find the smallest value that meets the objective, such as a number of servers')
     .option('--precision <fraction>', 'smallest step of the bisection, relative to the limit', fraction, 0.005)
     .takes('set', 'seed')
-    .option('--replications <n>', 'replications in the first round; more are made where they decide', positiveInteger)
+    .option(
+      '--replications <n>',
+      'replications in the first round; more are added where the verdict is still open',
+      positiveInteger,
+    )
   addSearchOptions(command)
     .takes('warmUp', 'horizon', 'json', 'jobs', 'memory')
     .examples([

@@ -43,7 +43,7 @@ export function addPlan(program: Command): void {
     .takes('seed', 'warmUp', 'horizon')
     .option(
       '--replications <n>',
-      "fewest replications of the answer, which gets at least 10 (default: the study's)",
+      "minimum number of replications for the answer; at least 10 are always run (default: the study's)",
       positiveInteger,
     )
     .option(

@@ -9,12 +9,15 @@ export function addRare(program: Command): void {
     .command('rare')
     .argument('<model>', 'model or bundled study by name, or path of a study or model file')
     .description('estimate how likely a rare event is, such as an overflow or the loss of all replicas')
-    .option('--level <expression>', "what has to reach the target, such as 'queue.length' or 'web.inside + db.inside'")
+    .option(
+      '--level <expression>',
+      "the quantity that has to reach the target, such as 'queue.length' or 'web.inside + db.inside'",
+    )
     .option('--to <value>', 'the target: a number such as 30 or 2s, or an expression of parameters')
-    .option('--list', 'list what can be a level in this model')
+    .option('--list', 'list the quantities that --level accepts for this model')
     .option(
       '--from <value>',
-      'value at which an excursion begins and ends (default: the value at rest, or a usual one)',
+      'value at which an excursion begins and ends (default: the value at rest, or a typical value)',
     )
     .option('--period <duration>', 'ask for the probability within this simulated time, such as 10min or 1y')
     .formerly('--within <duration>')
@@ -32,7 +35,7 @@ export function addRare(program: Command): void {
     .option('--effort <n>', 'number of paths at each level of one replication', positiveInteger)
     .option(
       '--replications <n>',
-      'number of independent replications; with --precision, the least number',
+      'number of independent replications; with --precision, the minimum number',
       positiveInteger,
     )
     .option('--precision <fraction>', 'add replications until the interval is this narrow, such as 10%', fraction)
@@ -42,12 +45,12 @@ export function addRare(program: Command): void {
       wallTime('Expected a duration, such as 10min or 90s.'),
     )
     .option('--max-events <n>', 'maximum number of events in one path', positiveInteger)
-    .option('--bundled', 'take the bundled study, where a model has the same name')
+    .option('--bundled', 'use the bundled study if a model has the same name')
     .formerly('--study')
     .takes('set', 'seed', 'json', 'out', 'fresh', 'jobs')
     .examples([
-      ['meanwhile rare queueing/mmc --level servers.inside --to 40', 'how often 40 customers are there'],
-      ['meanwhile rare queueing/machine-repair --list', 'what can be a level'],
+      ['meanwhile rare queueing/mmc --level servers.inside --to 40', 'how often the system holds 40 customers'],
+      ['meanwhile rare queueing/machine-repair --list', 'the quantities that --level accepts'],
       ['meanwhile rare shop.yaml --level database.inside --to 200 --period 1y', 'the risk in a year'],
     ])
     .addHelpText(

@@ -66,7 +66,7 @@ export function addRun(program: Command): void {
     .option('--set <name=value...>', 'set model parameters; values may have units (10ms, 1Gbps, 64KiB)', [])
     .option(
       '--metric <metric...>',
-      'metrics or parts to show (default: those that apply; of services, a summary); any percentile can replace a declared one, as in p95Wait',
+      'metrics or parts to show (default: all metrics that apply, or a summary of the services); a percentile metric accepts any percentile, such as p95Wait for p99Wait',
     )
     .formerly('--measure <metric...>')
     .takes('seed', 'replications', 'warmUp', 'horizon')
@@ -87,7 +87,11 @@ export function addRun(program: Command): void {
       'write the messages of the first replication on a network: .csv for all; .svg, .pdf or .png for a sequence diagram of the slowest operation',
       messagesFile,
     )
-    .option('--window <from..to>', 'with --messages: those sent between two times, such as 10s..10.2s', timeWindow)
+    .option(
+      '--window <from..to>',
+      'with --messages: write only the messages sent between two times, such as 10s..10.2s',
+      timeWindow,
+    )
     .addOption(
       new Option('--operation <name>', 'with a diagram: draw the slowest operation of this name').conflicts('window'),
     )
@@ -95,11 +99,7 @@ export function addRun(program: Command): void {
       new Option('--size <name>', 'with a diagram: width and font size, for a paper or a slide').choices(chartSizes),
     )
     .option('--log', 'print what the nodes of a protocol log in one run')
-    .option(
-      '--replay <replication>',
-      'make a single run: the replication of this number, counted from 0',
-      replicationNumber,
-    )
+    .option('--replay <replication>', 'run only this replication, counted from 0', replicationNumber)
     .addOption(
       new Option('--until-event <n>', 'stop a single run after event number n and print its state')
         .argParser(positiveInteger)
@@ -126,7 +126,7 @@ export function addRun(program: Command): void {
       ['meanwhile run queueing/mmc', 'use the default parameters'],
       ['meanwhile run queueing/mmc servers=12 arrivalRate=10/s', 'set two parameters'],
       ['meanwhile run queueing/mmc --replications 20 --horizon 2h --json', 'more and longer runs, as JSON'],
-      ['meanwhile run queueing/mmc --metric p50Wait p95Wait p99.9Wait', 'other percentiles than p99Wait'],
+      ['meanwhile run queueing/mmc --metric p50Wait p95Wait p99.9Wait', 'percentiles other than p99Wait'],
       ['meanwhile run threads/thread-pool --requests requests.csv', 'one row per request'],
       ['meanwhile run queueing/mmc --horizon 510 --trace mmc.json', 'write a trace for Perfetto'],
       ['meanwhile run protocols/two-phase-commit --messages commit.pdf', 'draw the slowest transaction'],

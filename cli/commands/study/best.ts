@@ -53,7 +53,7 @@ export function addBest(program: Command): void {
     )
     .option(
       '--vary <name=levels...>',
-      'with --minimise: levels to search, such as web.copies=1..16 or servers=2,4,8 (default: those under "vary", or from the smallest value up)',
+      'with --minimise: levels to search, such as web.copies=1..16 or servers=2,4,8 (default: the levels under "vary", or from the smallest value up)',
     )
     .option(
       '--exhaustive',
@@ -67,7 +67,7 @@ export function addBest(program: Command): void {
     .option('--at-most <n>', 'maximum number of replications per design point', positiveInteger, 1000)
     .option(
       '--replications <n>',
-      'with --minimise: fewest replications of the answer, which gets at least 10',
+      'with --minimise: minimum number of replications for the answer; at least 10 are always run',
       positiveInteger,
     )
     .takes('set', 'seed', 'warmUp', 'horizon', 'json', 'out', 'jobs', 'fresh', 'eventList', 'memory')

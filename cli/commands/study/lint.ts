@@ -27,8 +27,8 @@ export function addLint(program: Command): void {
     ])
     .addHelpText(
       'after',
-      'For a system that is named, the answer by formula comes first; it is no finding, and is left out of --json.\n' +
-        'If your project has TypeScript, its errors in the files of the study are warnings.\n' +
+      'If you name a study with a system, its answer by formula is printed first. It is not a finding, and --json omits it.\n' +
+        'If your project has TypeScript installed, type errors in the files of the study are reported as warnings.\n' +
         'Exit code 1 if there is an error that the study does not accept; otherwise 0, even with warnings.\n' +
         'To accept a finding, give a reason in the study file:  accept: { few-replications: the model has no randomness }\n',
     )

@@ -59,7 +59,7 @@ export function addSweep(program: Command): void {
     .addOption(
       new Option(
         '--real',
-        'run your code in real time, one run after the other, and compare it with the simulation',
+        'run your code in real time, one run at a time, and compare it with the simulation',
       ).conflicts(['executor', 'shard', 'sameCode', 'timeLimit', 'budget', 'allocation', 'watch', 'vary', 'metric']),
     )
     .takes('fresh')

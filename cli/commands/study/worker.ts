@@ -23,7 +23,7 @@ export function addWorker(program: Command): void {
     ])
     .addHelpText(
       'after',
-      'Whoever can write to this Redis can run code on the worker: give it a password.\n' +
+      'Anyone who can write to this Redis can run code on the worker, so give Redis a password.\n' +
         'The worker must be built from the same commit as the sweep; it rejects runs from other code.\n' +
         'MEANWHILE_REDIS=redis://:password@host keeps the password out of the process list.\n',
     )

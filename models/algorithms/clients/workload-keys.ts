@@ -19,9 +19,7 @@ export interface WorkloadSettings {
 export const classParameters = (
   keys: Parameters,
 ): { class: Parameter<readonly ClassShare[]>; byClass: Parameter<ClassValues> } => ({
-  class: classMix(
-    'Classes of requests, which get metrics of their own: a name, or a mix such as "short 99%, long 1%".',
-  ),
+  class: classMix('Request classes, each with its own metrics: a name, or a mix such as "short 99%, long 1%".'),
   byClass: byClass(keys),
 })
 
@@ -63,7 +61,7 @@ export const latenciesOf = ({ latency, latencies }: RequestAccount): { meanLaten
   p99Latency: latencies.quantile(0.99),
 })
 
-const slowdown = 'the latency of a successful request over its work'
+const slowdown = 'the latency of a successful request divided by its work'
 const ofSlowdown = { unit: '1', kind: 'number', best: 'smallest', normalisedTime: true } as const
 /** These are reported without a request once `class` is set: see `withNamesInUse`. */
 const perClass = { by: 'class', onRequest: true } as const

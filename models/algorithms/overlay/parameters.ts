@@ -50,9 +50,14 @@ export const runningParameters = {
 
 /** Parameters of the overlays that can run on a network. */
 export const messageParameters = {
-  attempts: count(1, 'requests', 'On a network: how often a request is sent before its receiver is taken for dead.', {
-    max: 100,
-  }),
+  attempts: count(
+    1,
+    'requests',
+    'On a network: number of times a request is sent before its receiver is considered dead.',
+    {
+      max: 100,
+    },
+  ),
   deadline: duration('10s', 'On a network: time after which the origin gives up a recursive lookup.', { above: 0 }),
   departure: choice(['silent', 'graceful'], 'On a network: whether a node that leaves tells its neighbours.'),
 }

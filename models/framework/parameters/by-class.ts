@@ -25,7 +25,7 @@ const isMap = (value: unknown): value is Record<string, unknown> =>
 export function byClass(keys: Parameters): Parameter<ClassValues> {
   const names = Object.keys(keys)
   const expects = `values for classes, such as { long: { ${names[0]}: 100ms } }, or ${NONE}`
-  const doc = `Values of ${names.join(', ')} for single classes, such as { long: { ${names[0]}: 100ms } }. One of them can be set as long.${names[0]}.`
+  const doc = `Values of ${names.join(', ')} for individual classes, such as { long: { ${names[0]}: 100ms } }. To set a single value, use long.${names[0]}.`
   const read = (input: unknown): Table => {
     if (input === NONE) return {}
     const given = typeof input === 'string' ? readOrRefuse(input, expects, () => readFlow(input)) : input

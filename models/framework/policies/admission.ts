@@ -77,7 +77,7 @@ export type ChosenAdmission = 'all' | Policy<AdmissionPolicy, object>
 
 export const admissionParameter: Parameter<ChosenAdmission> = policy(
   admission,
-  'Admission control: all jobs that fit are admitted, or a policy of your own rejects some, on arrival or after their wait.',
+  'Admission control: admit every job that fits, or let your own policy reject jobs on arrival or after their wait.',
 )
 
 /**

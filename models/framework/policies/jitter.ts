@@ -5,7 +5,7 @@ import type { BackoffSettings } from './backoff.ts'
 import { toDigits } from '../values/numbers.ts'
 
 const names = ['none', 'full', 'equal', 'decorrelated']
-const expects = `one of ${names.join(', ')}, or a fraction up to 100%, such as 20%, or -25% for one that only shortens`
+const expects = `one of ${names.join(', ')}, or a fraction up to 100%, such as 20%, or -25% for jitter that only shortens the delay`
 const doc =
   'Jitter of a back-off delay w. none: exactly w; full: uniform on [0, w]; equal: uniform on [w/2, w]; 20%: uniform on [0.8 w, 1.2 w]; -25%: uniform on [0.75 w, w]; decorrelated: uniform on [backoffBase, 3 x previous delay], ignoring backoffFactor.'
 

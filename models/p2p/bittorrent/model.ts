@@ -141,7 +141,7 @@ const metrics = {
   downloadByChoker: {
     unit: 's',
     by: 'choker',
-    doc: 'Mean download time by the choker of a leecher, without free riders; needs a mix under leecherChoking.',
+    doc: 'Mean download time by the choking policy of a leecher, without free riders; needs a mix under leecherChoking.',
   },
   p90DownloadByClass: {
     unit: 's',

@@ -149,10 +149,10 @@ const ownParameters = {
   ),
   client: choice(
     ['mainline', 'libtorrent'],
-    "Whose rules the peers follow: those of Cohen's original client, or those of libtorrent, which are simulated message by message, and thus take about 20 times as long to run.",
+    "Which client the peers behave like: Cohen's original client, or libtorrent, which is simulated message by message and so takes about 20 times as long to run.",
   ),
   exactShares: boolean(
-    'Whether each class and each choker of a flash crowd has exactly its share of the leechers, in a random order.',
+    'Whether each class and each choking policy gets exactly its share of a flash crowd, assigned in random order.',
   ),
   uplinks: orWord(
     'none',
@@ -168,7 +168,7 @@ const ownParameters = {
   ),
   neighbours: policy(
     neighbours,
-    'To which of the peers that the tracker names a peer connects: to any, in random order.',
+    'How a peer chooses its neighbours from the list that the tracker returns: in random order.',
   ),
 }
 

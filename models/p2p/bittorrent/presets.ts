@@ -28,6 +28,6 @@ export const presets = {
       sequential_download: 'pieceSelection: in-order',
     },
     omits:
-      'Allowed-fast pieces, snubbing with its request time-outs, and the buffers and windows of TCP. Its rate limiter stands for the uplink.',
+      'Allowed-fast pieces, snubbing with its request time-outs, and the buffers and windows of TCP. Its rate limiter is modelled as the uplink.',
   },
 } satisfies Presets

@@ -40,7 +40,7 @@ export const parameters = {
   lookups: count(
     10_000,
     'lookups',
-    'Number of lookups in a run, after which it ends, unless a maintained ring is still warming up then.',
+    'Number of lookups after which a run ends, unless a maintained ring is still in its warm-up at that time.',
     { max: 1e9 },
   ),
   lookupRate: orPattern(rate(1000, 'Poisson arrival rate of lookups in the whole ring, or a load pattern or trace.')),
@@ -72,7 +72,7 @@ export const parameters = {
   ...runningParameters,
   join: choice(
     ['lazy', 'aggressive', 'announced'],
-    'Whom a new node tells: only its successor, so that others learn of it in their own rounds (lazy), or also its predecessor and all nodes whose fingers should point to it (aggressive). On a network, its successor may tell its predecessor (announced).',
+    'Which nodes a new node notifies: only its successor, so that other nodes learn of it when they stabilise (lazy), or also its predecessor and all nodes whose fingers should point to it (aggressive). On a network, its successor may notify its predecessor (announced).',
   ),
   countedHops: count(6, 'hops', 'Path length that the metric shareAtHops counts. Affects nothing else.', {
     min: 0,
@@ -82,21 +82,26 @@ export const parameters = {
     fingerChoice,
     'Which node of its interval a finger points to: the first, or the nearest by latency (proximity neighbour selection).',
   ),
-  fingerCandidates: count(16, 'nodes', 'Number of nodes at the start of its interval among which a finger is chosen.', {
-    max: 1024,
-  }),
+  fingerCandidates: count(
+    16,
+    'nodes',
+    'Number of candidates for a finger: the first nodes of the interval of that finger.',
+    {
+      max: 1024,
+    },
+  ),
   walkBack: choice(
     ['without a network', 'always', 'never'],
-    'Whether the node that a lookup finds sends it back to a predecessor that has joined in between. The published protocol does not.',
+    'Whether the node that a lookup finds passes the lookup back to a newly joined predecessor. The published protocol does not.',
   ),
   refresh: choice(
     ['list and fingers', 'one entry'],
-    'On a network: whether a round copies the successor list and refreshes fingers, or refreshes one entry of either, in turn.',
+    'On a network: whether a round copies the successor list and refreshes fingers, or refreshes one successor or finger entry at a time.',
   ),
   ...messageParameters,
   nextHop: policy(
     nextHop,
-    'To which of its entries before the key a node passes a lookup: the closest to the key, as in Chord.',
+    'Which routing entry before the key a node forwards a lookup to: the entry closest to the key, as in Chord.',
   ),
 }
 

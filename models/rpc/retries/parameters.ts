@@ -147,7 +147,7 @@ const ownParameters = {
   replicas: count(
     1,
     'replicas',
-    'Number of identical servers that share the load: each attempt goes to one of them at random. An outage strikes the first.',
+    'Number of identical servers that share the load: each attempt goes to one of them at random. An outage affects only the first replica.',
     { max: 1000 },
   ),
   timeoutPolicy: policy(

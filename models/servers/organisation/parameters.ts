@@ -33,7 +33,7 @@ const sizes = {
   replySize: orDistribution(
     bytes(
       '10kB',
-      'On a network: size of a reply, or its distribution. The connection holds its thread or process until it is sent.',
+      'On a network: size of a reply, or its distribution. The connection holds its thread or process until the reply is sent.',
     ),
   ),
 }
@@ -80,7 +80,7 @@ const ownParameters = {
   synRetries: count(
     0,
     'tries',
-    'Maximum number of times a client retransmits a SYN that was dropped by a full listen backlog or a cut.',
+    'Maximum number of times a client retransmits a SYN that was dropped by a full listen backlog or a network outage.',
     { max: 20 },
   ),
   synTimeout: duration('3s', 'Time-out before the first SYN retransmission; it doubles each time.', { above: 0 }),
@@ -160,7 +160,7 @@ export const parameters = withPresets(ownParameters, {
       synLinear: { value: 4, doc: 'tcp_syn_linear_timeouts is 4: a SYN is repeated after 1, 2, 3, 4, 5, 7 and 11 s.' },
       synRetries: {
         value: 10,
-        doc: 'tcp_syn_retries is 6, to which the linear ones add. The last is sent after 67 s.',
+        doc: 'tcp_syn_retries is 6, and the retries with linear time-outs are added. The last SYN is sent after 67 s.',
       },
       lastSynWaits: {
         value: true,
