@@ -102,7 +102,7 @@ describe('what is no number where one belongs', () => {
     ['normal(mean = "5" (text), sd = 1): expected a finite mean', () => stream.normal(given('5'), 1)],
     ['uniform(low = "1" (text), high = 2): expected finite numbers', () => stream.uniform(given('1'), 2)],
     ['record({"x":1}): expected a finite number.', () => sim.tally('x').record(given({ x: 1 }))],
-    ['Law exponential, mean = a function: expected', () => laws.exponential(given(() => 1))],
+    ['Distribution exponential, mean = a function: expected', () => laws.exponential(given(() => 1))],
     [
       'parseLaw("exponential(5ms)", undefined): expected a function that reads "5ms"',
       () => parseLaw('exponential(5ms)', given(undefined)),

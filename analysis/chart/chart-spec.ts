@@ -114,13 +114,13 @@ const onPaper = {
     .optional()
     .describe('Title, written into the SVG and the caption file. It is drawn only below a panel of a figure.'),
   size: oneOf(chartSizes).optional().describe('Figure width and font size (default: acm-column).'),
-  width: length.optional().describe('Width on paper, such as 8cm (default: that of size).'),
+  width: length.optional().describe('Width on paper, such as 8cm (default: set by "size").'),
   height: length.optional().describe('Height on paper with the legend, such as 4cm (default: by the width).'),
   columns: whole(1, 12).optional().describe('Number of panels in a row (default: as many as stay readable).'),
   font: oneOf(chartFonts).optional().describe('Font: serif (default, like Times) or sans (like Helvetica).'),
   fontSize: between(5, 30, 'a size in points, from 5 to 30')
     .optional()
-    .describe('Size of all text, in points (default: that of size).'),
+    .describe('Size of all text, in points (default: set by "size").'),
   theme: oneOf(chartThemes)
     .optional()
     .describe('Colour theme: light (default, in colour) or print (black, greys and hatching).'),
@@ -131,7 +131,7 @@ const onPaper = {
     ),
   legend: oneOf(['above', ...corners])
     .optional()
-    .describe('Where the legend stands: above the panels (default), or in a corner inside the axes.'),
+    .describe('Position of the legend: above the panels (default), or in a corner inside the axes.'),
   caption: text('a caption (text)')
     .optional()
     .describe('First sentence of the caption; replications, intervals and doubts are appended.'),
@@ -148,7 +148,7 @@ export const chartSchema = z.strictObject(
       .string({ error: anX })
       .default('')
       .describe(
-        'The x axis: a factor or, for line and scatter, a metric. For cdf, ccdf, ecdf and histogram, what is distributed, such as clients.latency; for timeseries, the word time; for table, the factor of the rows. A map has none.',
+        'The x axis: a factor or, for line and scatter, a metric. For cdf, ccdf, ecdf and histogram, what is distributed, such as clients.latency; for timeseries, the word time; for table, the factor of the rows. A map has no x axis.',
       ),
     y: z
       .union([z.string(), z.array(text('the name of a metric')).min(1, { error: 'a list of names' })], {
@@ -156,7 +156,7 @@ export const chartSchema = z.strictObject(
       })
       .optional()
       .describe(
-        'The y axis: one or more metrics; those with the same unit share a panel unless "by" is given. For heatmap, a factor; for timeseries, a sampled series. Omit it for distributions.',
+        'The y axis: one or more metrics; metrics with the same unit share a panel unless "by" is given. For heatmap, a factor; for timeseries, a sampled series. Omit it for distributions.',
       ),
     z: text('the name of a metric').optional().describe('Metric that a heat map shows as colour.'),
     of: oneOf(['observations', 'runs'])
@@ -182,7 +182,7 @@ export const chartSchema = z.strictObject(
     baseline: z
       .record(z.string(), scalar('a level'), { error: 'a factor with its level, such as { policy: random }' })
       .optional()
-      .describe('Divides each estimate by that at this level, such as { policy: random }.'),
+      .describe('Divides each estimate by the estimate at this level, such as { policy: random }.'),
     frontier: z
       .union([z.boolean(), z.record(z.string(), oneOf(['smallest', 'largest']))], {
         error: 'true, or which values are better, such as { cost: smallest, throughput: largest }',

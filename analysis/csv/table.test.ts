@@ -81,7 +81,7 @@ describe('a table as people save it', () => {
 
   it('refuses a title above the names of the columns', () => {
     expect(() => cells('\nMeasured in May,,\na,b,c\n1,2,3\n')).toThrow(
-      'line 2: "Measured in May" stands alone in the first row; expected a name for each column there',
+      'line 2: "Measured in May" is the only cell in the first row; expected a name for each column there',
     )
   })
 

@@ -107,7 +107,7 @@ function plainRows(text: string, { delimiter, trim, from_line: from, comment }: 
 /** What stands above the names of the columns would be taken for one of them. */
 function refuseTitle([first, ...others]: readonly TableRow[], fail: Fail): void {
   if (first === undefined || !isAlone(first) || others.every(isAlone)) return
-  const problem = `"${first.cells[0]}" stands alone in the first row; expected a name for each column there`
+  const problem = `"${first.cells[0]}" is the only cell in the first row; expected a name for each column there`
   throw fail(first.line, `${problem}: remove the lines above the header`)
 }
 

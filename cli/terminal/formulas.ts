@@ -103,7 +103,7 @@ function ofOnePoint(study: PlannedStudy, { values, bounds }: Formulas, metrics: 
     return [metric, valueText(found, unit), errorText(found, (end) => formatValue(end, unit, 2)), found.method]
   })
   const rest = metrics.length - shown.length
-  const more = rest > 0 ? [`... and ${rest} more; those under "measure" in the study come first.`] : []
+  const more = rest > 0 ? [`... and ${rest} more; the metrics under "measure" in the study come first.`] : []
   return [table(['Metric', right('Value'), 'Error', 'Method'], rows), ...more]
 }
 

@@ -37,10 +37,11 @@ export function makeLaw(
   expected: string,
   moments: Moments,
 ): Law {
-  for (const [argument, value] of Object.entries(given)) requireNumber(true, `Law ${name}`, argument, value, expected)
+  for (const [argument, value] of Object.entries(given))
+    requireNumber(true, `Distribution ${name}`, argument, value, expected)
   if (!valid) {
     const values = Object.entries(given).map(([argument, value]) => `${argument} = ${value}`)
-    throw new RangeError(`Law ${name}(${values.join(', ')}): expected ${expected}.`)
+    throw new RangeError(`Distribution ${name}(${values.join(', ')}): expected ${expected}.`)
   }
   return frozenLaw(name, () => Object.values(given), moments)
 }

@@ -275,12 +275,14 @@ describe('the canonical text', () => {
 
 describe('a factory', () => {
   it('refuses arguments outside the domain and says which', () => {
-    expect(() => laws.exponential(0)).toThrow(new RangeError('Law exponential(mean = 0): expected a finite mean > 0.'))
+    expect(() => laws.exponential(0)).toThrow(
+      new RangeError('Distribution exponential(mean = 0): expected a finite mean > 0.'),
+    )
     expect(() => laws.hyperexponential(1, 0.5)).toThrow(
-      'Law hyperexponential(mean = 1, cv = 0.5): expected a finite mean > 0 and a finite cv >= 1.',
+      'Distribution hyperexponential(mean = 1, cv = 0.5): expected a finite mean > 0 and a finite cv >= 1.',
     )
     expect(() => laws.empirical([])).toThrow(
-      'Law empirical(0 values, 0 weights): expected at least one value, all finite.',
+      'Distribution empirical(0 values, 0 weights): expected at least one value, all finite.',
     )
     expect(() => laws.empirical([1, 2], [1])).toThrow('expected as many weights as values')
     expect(() => laws.empirical([1, 2], [0, 0])).toThrow('expected weights with a finite sum > 0')

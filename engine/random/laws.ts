@@ -281,7 +281,7 @@ export const laws: typeof listed & typeof later = Object.defineProperties(
  */
 function trace(values: readonly number[] | Float64Array): Law {
   if (values.length === 0 || !values.every(Number.isFinite))
-    throw new RangeError(`Law trace(${values.length} values): expected at least one value, all finite.`)
+    throw new RangeError(`Distribution trace(${values.length} values): expected at least one value, all finite.`)
   const isShared = values instanceof Float64Array && values.buffer[Symbol.toStringTag] === 'SharedArrayBuffer'
   const recorded = isShared ? values : Float64Array.from(values)
   const mean = recorded.reduce((sum, value) => sum + value, 0) / recorded.length
@@ -305,7 +305,7 @@ function empirical(values: readonly number[] | Float64Array, weights?: readonly 
   const { length } = weights ?? values
   const require = (valid: boolean, expected: string): void => {
     if (valid) return
-    throw new RangeError(`Law empirical(${values.length} values, ${length} weights): expected ${expected}.`)
+    throw new RangeError(`Distribution empirical(${values.length} values, ${length} weights): expected ${expected}.`)
   }
   require(values.length > 0 && values.every(Number.isFinite), 'at least one value, all finite')
   require(values.length === length, 'as many weights as values')
@@ -340,7 +340,7 @@ function percentiles(points: readonly (readonly [percent: number, value: number]
   const rises = bounds.every((percent, i) => i === 0 || (percent > bounds[i - 1]! && values[i]! >= values[i - 1]!))
   if (!rises || bounds[0] !== 0 || bounds.at(-1) !== 100 || !values.every(Number.isFinite))
     throw new RangeError(
-      `Law percentiles(${text().join(', ')}): expected percentiles from p0 to p100, with values that never fall.`,
+      `Distribution percentiles(${text().join(', ')}): expected percentiles from p0 to p100, with values that never fall.`,
     )
   const average = (of: (middle: number, width: number) => number): number =>
     values

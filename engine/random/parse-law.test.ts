@@ -52,10 +52,10 @@ describe('parseLaw', () => {
 
   it('suggests the law that was meant and lists all with their arguments', () => {
     expect(() => parseLaw('exponentail(10ms)', seconds)).toThrow(
-      `Law "exponentail(10ms)": there is no law "exponentail". Did you mean "exponential"? The laws are: ${lawForms.join(', ')}.`,
+      `Distribution "exponentail(10ms)": there is no distribution "exponentail". Did you mean "exponential"? The distributions are: ${lawForms.join(', ')}.`,
     )
     expect(() => parseLaw('cauchy(1s)', seconds)).toThrow(
-      /^Law "cauchy\(1s\)": there is no law "cauchy"\. The laws are: beta\(a, b, low, high\), boundedPareto\(shape, minimum, maximum\), deterministic\(value\), empirical/,
+      /^Distribution "cauchy\(1s\)": there is no distribution "cauchy"\. The distributions are: beta\(a, b, low, high\), boundedPareto\(shape, minimum, maximum\), deterministic\(value\), empirical/,
     )
     expect(() => parseLaw('lognromal', seconds)).toThrow(
       'is not of the form name(arguments). Did you mean "lognormal"?',
@@ -63,25 +63,28 @@ describe('parseLaw', () => {
   })
 
   it.each([
-    ['exponential()', 'Law "exponential()" has 0 arguments: expected 1, as in exponential(mean).'],
-    ['erlang(4)', 'Law "erlang(4)" has 1 argument: expected 2, as in erlang(k, mean).'],
-    ['erlang(4s, 1s)', 'Law "erlang(4s, 1s)": k in erlang(k, mean) = "4s": expected a number without unit.'],
-    ['erlang(, 1s)', 'Law "erlang(, 1s)": k in erlang(k, mean) = "": expected a number without unit.'],
+    ['exponential()', 'Distribution "exponential()" has 0 arguments: expected 1, as in exponential(mean).'],
+    ['erlang(4)', 'Distribution "erlang(4)" has 1 argument: expected 2, as in erlang(k, mean).'],
+    ['erlang(4s, 1s)', 'Distribution "erlang(4s, 1s)": k in erlang(k, mean) = "4s": expected a number without unit.'],
+    ['erlang(, 1s)', 'Distribution "erlang(, 1s)": k in erlang(k, mean) = "": expected a number without unit.'],
     [
       'exp(10 parsecs)',
-      'Law "exp(10 parsecs)": mean in exponential(mean) = "10 parsecs": expected a time such as 10ms, given 10 parsecs',
+      'Distribution "exp(10 parsecs)": mean in exponential(mean) = "10 parsecs": expected a time such as 10ms, given 10 parsecs',
     ],
-    ['uniform(1s,)', 'Law "uniform(1s,)": high in uniform(low, high) = "": expected a finite number with its unit.'],
+    [
+      'uniform(1s,)',
+      'Distribution "uniform(1s,)": high in uniform(low, high) = "": expected a finite number with its unit.',
+    ],
     [
       'empirical(1ms)',
-      'Law "empirical(1ms)": "1ms" is not "value weight", as in empirical(value weight, value weight, ...).',
+      'Distribution "empirical(1ms)": "1ms" is not "value weight", as in empirical(value weight, value weight, ...).',
     ],
     [
       'empirical(1s 9%, 2s 1)',
-      'Law "empirical(1s 9%, 2s 1)": expected every weight in per cent, with a sum of 100%, or none.',
+      'Distribution "empirical(1s 9%, 2s 1)": expected every weight in per cent, with a sum of 100%, or none.',
     ],
-    ['empirical(1ms x)', 'Law "empirical(1ms x)": weight = "x": expected a number without unit.'],
-    ['uniform(3s, 1s)', 'Law uniform(low = 3, high = 1): expected finite low <= high.'],
+    ['empirical(1ms x)', 'Distribution "empirical(1ms x)": weight = "x": expected a number without unit.'],
+    ['uniform(3s, 1s)', 'Distribution uniform(low = 3, high = 1): expected finite low <= high.'],
   ])('says what is wrong with %s', (text, message) => {
     expect(() => parseLaw(text, seconds)).toThrow(new RangeError(message))
   })

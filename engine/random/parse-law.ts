@@ -79,10 +79,12 @@ export function parseLaw(text: string, parseQuantity: (text: string) => number):
   if (name === 'trace') return laws.trace(given.map((part) => readQuantity(text, 'value', part, parseQuantity)))
 
   const form = forms.find((candidate) => candidate.toLowerCase() === name || ALIASES[candidate] === name)
-  if (form === undefined) throw unknown(text, `: there is no law "${name}"${suggestion(name)}`)
+  if (form === undefined) throw unknown(text, `: there is no distribution "${name}"${suggestion(name)}`)
   if (given.length !== FORMS[form].length) {
     const counted = given.length === 1 ? '1 argument' : `${given.length} arguments`
-    throw new RangeError(`Law "${text}" has ${counted}: expected ${FORMS[form].length}, as in ${signature(form)}.`)
+    throw new RangeError(
+      `Distribution "${text}" has ${counted}: expected ${FORMS[form].length}, as in ${signature(form)}.`,
+    )
   }
   const values = FORMS[form].map((argument, i) => {
     const part = given[i] as string
@@ -95,7 +97,9 @@ export function parseLaw(text: string, parseQuantity: (text: string) => number):
 function parseTruncated(text: string, inside: string, parseQuantity: (text: string) => number): Law {
   const [, law, low, high] = /^(.*\))\s*,([^,]*)(?:,([^,]*))?$/s.exec(inside) ?? []
   if (law === undefined)
-    throw new RangeError(`Law "${text}": expected a law and one or two limits, as in ${TRUNCATED_SIGNATURE}.`)
+    throw new RangeError(
+      `Distribution "${text}": expected a distribution and one or two limits, as in ${TRUNCATED_SIGNATURE}.`,
+    )
   const limit = (name: string, part: string): number => readQuantity(text, name, part.trim(), parseQuantity)
   return laws.truncated(
     parseLaw(law, parseQuantity),
@@ -110,7 +114,7 @@ function parseEmpirical(text: string, given: readonly string[], parseQuantity: (
   for (const part of given) {
     const pair = /^(\S.*?)\s+(\S+)$/.exec(part.replace(/\s+%$/, '%'))
     if (pair === null)
-      throw new RangeError(`Law "${text}": "${part}" is not "value weight", as in ${EMPIRICAL_SIGNATURE}.`)
+      throw new RangeError(`Distribution "${text}": "${part}" is not "value weight", as in ${EMPIRICAL_SIGNATURE}.`)
     values.push(readQuantity(text, 'value', pair[1] as string, parseQuantity))
     const weight = pair[2] as string
     weights.push(readNumber(text, 'weight', weight.replace(/(?<=\d)%$/, 'e-2')))
@@ -118,21 +122,21 @@ function parseEmpirical(text: string, given: readonly string[], parseQuantity: (
   const total = weights.reduce((sum, weight) => sum + weight, 0)
   const inPerCent = given.filter((part) => part.endsWith('%')).length
   if (inPerCent > 0 && (inPerCent < given.length || Math.abs(total - 1) > 0.0101))
-    throw new RangeError(`Law "${text}": expected every weight in per cent, with a sum of 100%, or none.`)
+    throw new RangeError(`Distribution "${text}": expected every weight in per cent, with a sum of 100%, or none.`)
   return laws.empirical(values, weights)
 }
 
 function readPercentile(text: string, part: string, parse: (text: string) => number): [number, number] {
   const [, percent, value] = /^p(\S+)\s+(.+)$/i.exec(part) ?? []
   if (value === undefined)
-    throw new RangeError(`Law "${text}": "${part}" is no percentile with its value, such as "p50 4ms".`)
+    throw new RangeError(`Distribution "${text}": "${part}" is no percentile with its value, such as "p50 4ms".`)
   return [readNumber(text, 'percentile', percent!), readQuantity(text, 'value', value, parse)]
 }
 
 function readNumber(text: string, name: string, part: string): number {
   const value = part === '' ? NaN : Number(part)
   if (!(value - value === 0)) {
-    throw new RangeError(`Law "${text}": ${name} = "${part}": expected a number without unit.`)
+    throw new RangeError(`Distribution "${text}": ${name} = "${part}": expected a number without unit.`)
   }
   return value
 }
@@ -145,7 +149,7 @@ function readQuantity(text: string, name: string, part: string, parse: (text: st
   } catch (problem) {
     reason = problem instanceof Error ? problem.message : String(problem)
   }
-  if (!(value - value === 0)) throw new RangeError(`Law "${text}": ${name} = "${part}": ${reason}`)
+  if (!(value - value === 0)) throw new RangeError(`Distribution "${text}": ${name} = "${part}": ${reason}`)
   return value
 }
 
@@ -164,5 +168,7 @@ function suggestion(name: string): string {
 function unknown(text: string, problem: string): RangeError {
   const separator = problem.startsWith(':') ? '' : ' '
   const stop = problem.endsWith('?') ? '' : '.'
-  return new RangeError(`Law "${text}"${separator}${problem}${stop} The laws are: ${lawForms.join(', ')}.`)
+  return new RangeError(
+    `Distribution "${text}"${separator}${problem}${stop} The distributions are: ${lawForms.join(', ')}.`,
+  )
 }

@@ -32,7 +32,7 @@ it('draws only values between the limits, with their mean', () => {
 })
 
 it.each([
-  ['truncated(gamma(2, 1), 0)', 'one of the laws normal, exponential, lognormal, weibull'],
+  ['truncated(gamma(2, 1), 0)', 'one of the distributions normal, exponential, lognormal, weibull'],
   ['truncated(normal(0, 1), 2, 1)', 'low < high'],
   ['truncated(normal(0, 1), 9)', 'a millionth of the values'],
   ['truncated(normal(0, 1))', 'as in truncated(law, low, high)'],

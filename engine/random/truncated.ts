@@ -29,8 +29,8 @@ class Quantiles extends RandomStream {
 export function truncated(law: Law, low: number, high = Infinity): Law {
   const given = [law, low, ...(high === Infinity ? [] : [high])]
   const refusal = (expected: string): RangeError =>
-    new RangeError(`Law truncated(${given.join(', ')}): expected ${expected}.`)
-  if (!families.includes(law.name)) throw refusal(`one of the laws ${families.join(', ')}`)
+    new RangeError(`Distribution truncated(${given.join(', ')}): expected ${expected}.`)
+  if (!families.includes(law.name)) throw refusal(`one of the distributions ${families.join(', ')}`)
   const quantiles = new Quantiles('', 'quantiles')
   const shareBelow = (limit: number): number => {
     let share = 0

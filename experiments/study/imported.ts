@@ -143,7 +143,7 @@ export function importDoubts(
     respread.length > 0 &&
       `${unevenText(respread.map(({ part }) => part))} Even out the real load, or import again and keep the copies. If you know better, remove it from imported.uneven.`,
     crowded.length > 0 &&
-      `${list(crowded.map(({ part }) => part))} is near a limit that the study lacks: another container, a pool for several calls, or that of its busiest copy. Raise it, and remove imported.otherLimits.`,
+      `${list(crowded.map(({ part }) => part))} is near a limit that the study lacks: another container, a pool for several calls, or the limit of its busiest copy. Raise it, and remove imported.otherLimits.`,
     fit === 'undecided' && 'The traces are too few to show that the imported model fits. Import several thousand.',
     fit === 'does not fit' &&
       'The imported model does not reproduce the traced latencies. Import traces of a steady load with their CPU usage, or calibrate it.',

@@ -59,7 +59,7 @@ export function withNetworkFixed(source: StudySource, model: Model): StudySource
 /** The message for a model that cannot use a network. */
 export const noNetwork = ({ name, system }: Model): string =>
   system === undefined
-    ? `model "${name}" does not run on a network; "meanwhile list" marks those that do`
+    ? `model "${name}" does not run on a network; "meanwhile list" marks the models that do`
     : `model "${name}" takes no "network"; write its parts under "system", which does`
 
 /** Where each parameter of the network is written. */
@@ -142,7 +142,7 @@ export function withSiteFaultsApart(source: StudySource): StudySource {
     throw root
       .at(setter, 'faults')
       .keyError(
-        'this replaces only the faults of parts, and would leave those of sites and links. Set network.faults too, or move these under "network"; intensity 0 turns off both',
+        'this replaces only the faults of parts, and would leave the faults of sites and links. Set network.faults too, or move those faults under "network"; intensity 0 turns off both',
       )
   const listOf = (isMoved: boolean): number[] => (isMoved ? ofSites : ofParts)
   const written = (path: StudyPath): StudyPath => {

@@ -45,7 +45,7 @@ export function withOwnNames(root: Place, content: StudyContent, model: Model, r
     const { name } = factor
     const text = own.includes(factor)
       ? `"${name}" is taken as a name of your own, because the model's parameter "${name}" does not fit this use. That parameter keeps its default. Rename yours to make this clear`
-      : `"${name}" sets a parameter that the model has gained since its first release. If you mean a name of your own, rename it. If you mean the parameter, derive it from a factor of your own, and use that in expressions`
+      : `"${name}" sets a parameter that the model has gained since its first release. If you mean a name of your own, rename it. If you mean the parameter, derive it from a factor of your own, and use that factor in expressions`
     tellOfFile(root.at(key, name).keyError(text).message)
   }
   const whole = withFreeFactors(model, [...free, ...own])

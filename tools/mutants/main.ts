@@ -47,7 +47,7 @@ await runProgram(USAGE, { all: false, count: '30', seed: 'mutants', json: undefi
     }
   }
   for (const one of outdatedOf(equivalent))
-    console.log(`equivalent.yaml: mend or remove what is no change any more: ${one}`)
+    console.log(`equivalent.yaml: fix or remove this entry, which no longer matches a mutation: ${one}`)
   if (rows.length > 0) console.log(`\n${tableOf(rows)}`)
 })
 

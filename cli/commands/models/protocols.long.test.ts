@@ -82,7 +82,7 @@ it('finds a limit near the capacity of the leader, and names its processor', asy
     'limit one.yaml --vary writeRate --until write.meanLatency<500ms --precision 0.05 --at-most 10 -j 1',
   )
   expect(Math.abs(Number(/: ([\d.]+)( ± [\d.]+)?\/s/.exec(said)![1]) - 92)).toBeLessThan(10)
-  expect(said).toMatch(/The busiest processor of servers, that of servers\[0\], is (overloaded|saturated)/)
+  expect(said).toMatch(/The busiest processor of servers, on servers\[0\], is (overloaded|saturated)/)
 })
 
 it('explains a run by its faults and its overloaded processor', async () => {
@@ -94,7 +94,7 @@ it('explains a run by its faults and its overloaded processor', async () => {
     /5 s  fault: crash of servers\[0\], for 2 s\n.*operations fail.*9 s  fault: loss\n/s,
   )
   expect(await run('explain one.yaml --set writeRate=130')).toContain(
-    'The busiest processor of servers, that of servers[0], is overloaded',
+    'The busiest processor of servers, on servers[0], is overloaded',
   )
 })
 

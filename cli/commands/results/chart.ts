@@ -133,7 +133,7 @@ async function withPresentCharts(given: string, results: Results, scratch: strin
   if (file !== given) await warnIfEdited(file, folder)
   if (scratch !== undefined) copyTables(folder, scratch)
   const changed = await adoptCharts(found.study, folder, scratch).catch((error: Error) => error)
-  if (changed instanceof Error) return ofLastSweep(changed, `those of ${file} cannot be drawn`)
+  if (changed instanceof Error) return ofLastSweep(changed, `the charts of ${file} cannot be drawn`)
   if (changed.length > 0) note(`New or changed in ${file}: ${changed.join(', ')}.`)
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   const { buildId } = await import('../../../experiments/run/store/code-hash.ts')

@@ -138,7 +138,7 @@ function repositoryFor(file: string, given: string): string {
     : `${given} is not in a git repository, so it has no revisions.`
   if (!isCheckout())
     throw new Error(`${problem} Give --study a file in your own repository, or compare results folders.`)
-  if (!isBundled(file)) note(`${given} is not in a git repository: the revisions are those of Meanwhile.`)
+  if (!isBundled(file)) note(`${given} is not in a git repository: the revisions refer to the repository of Meanwhile.`)
   return realpathSync(packageRoot)
 }
 

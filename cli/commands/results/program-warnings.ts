@@ -43,7 +43,7 @@ export function repeatWarnings(
   // Results may lie outside the project, as they often do in CI.
   const file = [path, '.'].map(packageAbove).find((one) => one !== undefined && choiceIn(one) === 'fail')
   if (file === undefined) return false
-  warn(`These warnings fail the command, as ${relative('.', file)} says under "meanwhile". Mend or silence each line.`)
+  warn(`These warnings fail the command, as ${relative('.', file)} says under "meanwhile". Fix or silence each line.`)
   return true
 }
 

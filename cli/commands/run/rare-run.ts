@@ -50,7 +50,7 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
   const given = requestOf(subject, { ...options, within: options.period })
   parseQuestion(vocabulary, given.words)
   if (subject.content?.run?.replications !== undefined && options.replications === undefined)
-    note('The replications of the study are those of plain runs; --replications sets those of splitting.')
+    note('The replications of the study apply to plain runs; --replications sets the replications for splitting.')
   const usesBudget = options.budget !== undefined && (options.precision ?? options.replications) === undefined
   // A precision of 0 is never reached, so the whole budget is used.
   const request = usesBudget ? { ...given, precision: 0 } : given

@@ -16,7 +16,7 @@ export function drawDuration(duration: Duration, stream: RandomStream): number {
   const drawn = duration.sample(stream)
   if (drawn >= 0) return drawn
   throw new SimulationError(
-    `The law "${duration.name}" gives ${drawn} s as a fault duration: expected a number >= 0. Is a normal distribution used as a duration?`,
+    `The distribution "${duration.name}" gives ${drawn} s as a fault duration: expected a number >= 0. Is a normal distribution used as a duration?`,
   )
 }
 

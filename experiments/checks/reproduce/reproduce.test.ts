@@ -141,7 +141,7 @@ describe('reproducing', () => {
   it('refuses a row whose parameters are not those of its point', async () => {
     change('runs.csv', /,8,1,(?=1\d,)/g, ',9,1,')
     await expect(again()).rejects.toThrow(
-      /runs\.csv, row 1: the parameters are those of point \w+, but the row says point \w+/,
+      /runs\.csv, row 1: the parameters belong to point \w+, but the row says point \w+/,
     )
   })
 

@@ -125,7 +125,8 @@ export function parseGraphml(text: string, file: string): GraphmlDocument {
   parser.on('text', collect)
   parser.on('cdata', collect)
   parser.write(text).close()
-  if (directed === undefined) throw new TopologyFileError(`${file}: there is no <graph>, expected GraphML with one.`)
+  if (directed === undefined)
+    throw new TopologyFileError(`${file}: there is no <graph>, expected GraphML with a <graph> element.`)
   return { items, keys: [...keys.values()], directed }
 }
 

@@ -235,7 +235,7 @@ function withoutGaps(matrix: LatencyMatrix, { file, given, words }: SiteFile): S
   const [halves, ofHalves] = pairsWhere(matrix, (i, j) => isMissing(i, j) && !isMissing(j, i))
   // A triangle, or a list with each pair once, needs no warning.
   if (halves > 0 && pairsWhere(matrix, (i, j) => !isMissing(i, j))[0] > halves)
-    tellOfFile(`${file} has no latency for ${ofHalves}, so that of the other direction is taken.`)
+    tellOfFile(`${file} has no latency for ${ofHalves}, so the latency of the other direction is used.`)
   for (const [i, row] of rows.entries())
     for (let j = 0; j < row.length; j++) if (Number.isNaN(row[j])) row[j] = i === j ? 0 : rows[j]![i]!
   const spellings = new Map(names.map((name) => [plainName(name), name]))

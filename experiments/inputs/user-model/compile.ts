@@ -135,7 +135,7 @@ function describe({ text, location }: Message, folder: string): string {
   // Without a semicolon, the star multiplies the value of the field above.
   const isProduct = /^\s*\*\s*[#\w]+\(/.test(lineText) && /^(?:Unexpected|Expected)/.test(text)
   const advice = isProduct
-    ? '. If a field stands above this method, end it with a semicolon'
+    ? '. If a field is declared above this method, end it with a semicolon'
     : (adviceOnSyntax.find(([error]) => error.test(text))?.[1] ?? '')
   return withSourceExcerpt(relative(process.cwd(), `${folder}/${file}`), line, column + 1, text + advice, lineText)
 }

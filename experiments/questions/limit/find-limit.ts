@@ -76,7 +76,7 @@ export interface LimitOptions
   extends Omit<StudyOptions, 'sampler'>, Partial<Pick<BoundaryQuestion, 'onProbe' | 'isLast' | 'events'>> {}
 
 const overloadedAtLimit =
-  'Beyond the limit the model has no steady state. That counts as a failure, even if the metrics of the objective are spared.'
+  'Beyond the limit the model has no steady state. That counts as a failure, even if the metrics of the objective are not affected.'
 
 /** Events of a round of the bisection, unless `atMost` is given: a few minutes. */
 const eventsOfRound = 1e9

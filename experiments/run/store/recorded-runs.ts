@@ -52,7 +52,7 @@ export function recordedRuns(model: Model, { study }: Manifest, points: readonly
     const { specs } = makePlan({ ...settings, replications }, [values])
     if (specs.every(({ point }) => point === id)) return specs
     throw new Error(
-      `Study "${study.name}", point ${id}: its parameters are those of point ${specs[0]?.point ?? 'none'}. The files were changed.`,
+      `Study "${study.name}", point ${id}: its parameters belong to point ${specs[0]?.point ?? 'none'}. The files were changed.`,
     )
   })
 }
@@ -76,7 +76,7 @@ export function runsOfRows(
     const point = pointId(parameters, added)
     if (point !== record.point) {
       throw new Error(
-        `${file}, row ${index + 1}: the parameters are those of point ${point}, but the row says point ${record.point}. The row was changed.`,
+        `${file}, row ${index + 1}: the parameters belong to point ${point}, but the row says point ${record.point}. The row was changed.`,
       )
     }
     const named = { study: study.name, model: study.model, program: model.program, ...data, ...(added && { added }) }

@@ -82,7 +82,7 @@ export function withSavedPresets<S extends Study>(study: S, out: string, notice?
   const points = study.points.map(restored)
   if (changed.size === 0) return study
   notice?.(
-    `A preset has been corrected since the runs in ${out} were saved. With --same-code all runs keep the earlier values of ${[...changed].join(', ')}; leave it out to get the corrected ones.`,
+    `A preset has been corrected since the runs in ${out} were saved. With --same-code all runs keep the earlier values of ${[...changed].join(', ')}; omit --same-code to get the corrected values.`,
   )
   const windows = study.points.flatMap((point, i) => {
     const window = description.windows?.[pointId(point, description.added)]

@@ -247,7 +247,7 @@ export function withValues(written: ChartSpec, study: StudyDescription, parse: L
   const only = (names: readonly (string | undefined)[], name: string): void => {
     const allowed = [...new Set(names)].filter(Boolean)
     if (!allowed.includes(name))
-      throw new ValueProblem(name, `one of those that this can affect: ${allowed.join(', ') || 'none'}`)
+      throw new ValueProblem(name, `one of the names that this key can affect: ${allowed.join(', ') || 'none'}`)
   }
   const levelsAt = (path: Path, map: NonNullable<ChartSpec['where']>, names?: readonly (string | undefined)[]) =>
     mapped(path, map, (given, name) => {

@@ -335,7 +335,7 @@ describe('a chart', () => {
     [{ yScale: 'log', yTicks: [0, 1] }, 'a value above 0, on a log axis'],
     [{ y: ['clients.meanLatency', 'web.utilisation'], yLimits: [0, 1] }, 'y axes of numbers in one unit'],
     [{ names: { 'web.work': { '9ms': 'Nine' } } }, 'one of the levels'],
-    [{ names: { 'web.utilisation': 'Busy' } }, 'one of those that this can affect'],
+    [{ names: { 'web.utilisation': 'Busy' } }, 'one of the names that this key can affect'],
     [{ names: { 'web.work': { '10ms': 'exponential(10 ms)' } } }, 'give each its own'],
     [{ annotations: [{ txt: 'SLO' }] }, 'Did you mean "text"?'],
     [{ published: [{ label: 'Paper', file: 'none.csv' }] }, 'does not exist'],

@@ -122,7 +122,7 @@ export async function readModule(file: string, text: string, read?: FilesRead): 
   if (isMap(content) && withNamedPolicies(content)[1].size > 0)
     throw error(
       [],
-      'the study has a function in place of a value. Workers load a policy from its file: give the path of that, such as ./my-policy.ts',
+      'the study has a function in place of a value. Workers load a policy from its file: give the path of the file, such as ./my-policy.ts',
     )
   if (isMap(content)) return { file, content, error, place }
   throw error([], 'there is no study; expected "export default defineStudy({ model, title, ... })"')

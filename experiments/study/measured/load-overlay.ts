@@ -149,7 +149,8 @@ function checkFit(
   if (placed.some((one) => one.points.length > 0)) return
   const reasons = placed.flatMap(({ id, notes }) => notes.map((note) => `\n  Chart "${id}" ${note}.`))
   const why = placed.length === 0 ? ': the study has none.' : `.${reasons.join('')}`
-  const remedy = 'Chart one of these, name its columns under "columns", or give the values of factors under "at".'
+  const remedy =
+    'Chart one of these quantities, name its columns under "columns", or give the values of factors under "at".'
   throw new RangeError(`${source} fits no chart${why}\nIt has ${list(names)}. ${remedy}`)
 }
 

@@ -22,7 +22,7 @@ export function limitsInOtherUnits({ expect }: StudyClaim, { metrics, factors }:
     const unit = unitIn(metrics, metric)
     if (unit === '%' && Number(limit) >= 2)
       return [
-        `${metric} is a share, so its limit ${limit} means ${100 * Number(limit)} %. If you meant ${limit}%, write that.`,
+        `${metric} is a share, so its limit ${limit} means ${100 * Number(limit)} %. If you meant ${limit} per cent, write ${limit}%.`,
       ]
     const base = unit === '%' ? '1' : unit
     const fits = (one: string): boolean => typeof caught(ValueProblem, () => parseQuantity(limit, one)) === 'number'

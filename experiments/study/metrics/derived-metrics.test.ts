@@ -83,7 +83,7 @@ describe('a derived metric', () => {
     ['x: meanWiat', 'Did you mean "meanWait"'],
     ['x: p99Wait / meanWait', 'pooled over the runs'],
     ['x: 1 / p99Wait', 'pooled over the runs'],
-    ['x: 2 * median(meanWait)', 'around the whole expression'],
+    ['x: 2 * median(meanWait)', 'enclose the whole expression'],
     ['x: "percentile(meanWait, 0.99)"', 'from 1 to below 100'],
     ['x: sum(meanWait)', 'one metric by a key'],
     ['x: meanWait > 1', 'expected a number'],

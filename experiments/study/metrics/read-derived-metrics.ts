@@ -134,7 +134,10 @@ function withoutStatistic(text: string): [expression: string, quantile?: number]
   }
   const inner = /\b(median|percentile)\s*\(/.exec(text)
   if (inner === null) return [text]
-  throw new ExpressionProblem(`${inner[1]}() is over the runs, and must stand around the whole expression`, inner.index)
+  throw new ExpressionProblem(
+    `${inner[1]}() is computed over the runs, so it must enclose the whole expression`,
+    inner.index,
+  )
 }
 
 /** An expression at its old offsets, in which a metric by a key stands for the sum of its levels. */

@@ -64,7 +64,7 @@ export function readRun(
     ...(memory !== undefined && { memory: read(place.at('limits', 'memory'), parseHeap) }),
   }
   if (run.series !== undefined && horizon === Infinity) {
-    const message = 'run.series needs runs with a horizon; these have none. Give a "horizon" under "run"'
+    const message = 'run.series needs runs with a horizon, and these runs have no horizon. Give a "horizon" under "run"'
     throw place.at('series').error(message)
   }
   return {

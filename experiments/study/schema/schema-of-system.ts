@@ -18,7 +18,9 @@ const call = {
         together: { description: 'A stage of calls that are made in parallel.' },
         timeout: { description: 'Time-out of the call, including its retries.' },
         times: { description: 'Number of times the call is made, in sequence, or a distribution such as poisson(5).' },
-        size: { description: "Size of each request, or a distribution. Default: that of the caller's own request." },
+        size: {
+          description: "Size of each request, or a distribution. Default: the size of the caller's own request.",
+        },
         parallel: { description: 'Whether the repeats are made at once.' },
         exclusive: { description: 'Whether at most one of the calls of a group is made, each with its share.' },
         async: { description: 'Whether the caller goes on without waiting.' },

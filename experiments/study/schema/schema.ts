@@ -281,7 +281,7 @@ export const studySchema = keys('a map of keys', {
   ),
   faults: optional('Faults of the parts of a system or of the sites of a network, and when they occur.', z.unknown()),
   variants: optional(
-    'Designs to compare, by name. Each lays its keys over those of the study, and `variant` becomes a factor.',
+    'Designs to compare, by name. The keys of each design override the keys of the study, and `variant` becomes a factor.',
     mapOf('a map from names to what differs', mapOf('a map of keys', z.unknown()).nullable()),
   ),
   title: text('a title (text)').describe(
@@ -317,7 +317,7 @@ export const studySchema = keys('a map of keys', {
   ),
   run: optional('Run length, replications and seed; the model supplies the defaults.', run),
   measure: optional(
-    "Metrics to record (default: all); a ratio's numerator and denominator are added. Any percentile can replace a declared one: p95Latency, p99.9Latency.",
+    "Metrics to record (default: all); a ratio's numerator and denominator are added. A percentile metric accepts any percentile: p95Latency, p99.9Latency.",
     metrics.min(1, 'at least one metric (or no "measure" at all, which takes every metric)'),
   ),
   metrics: optional(

@@ -24,7 +24,7 @@ function databasesBehind(system: Place, called: string): string[] {
 export function readSql(system: Place, part: string): SqlOfStudy {
   const place = system.at(part, 'sql')
   if (system.at(part, 'part').value !== 'station')
-    throw place.keyError('only a station has "sql"; move it to the station that stands for the database')
+    throw place.keyError('only a station has "sql"; move it to the station that represents the database')
   const boxes = Object.keys(system.value as object).filter((name) => isCodeBox(system.at(name).value))
   if (!boxes.some((box) => calledBy(system.at(box)).some((called) => databasesBehind(system, called).includes(part))))
     throw place.keyError(`no box of code calls ${part}, so nothing sends it SQL; remove "sql"`)

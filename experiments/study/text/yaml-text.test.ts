@@ -46,8 +46,8 @@ describe('a study file', () => {
   })
 
   it.each([
-    ['vary: { policy: [“a, b”] }', '1:18: YAML does not treat curly quotes as quotes; write straight ones, "..."'],
-    ['title: “Desks: two”', '1:8: YAML does not treat curly quotes as quotes; write straight ones, "..."'],
+    ['vary: { policy: [“a, b”] }', '1:18: YAML does not treat curly quotes as quotes; write straight quotes, "..."'],
+    ['title: “Desks: two”', '1:8: YAML does not treat curly quotes as quotes; write straight quotes, "..."'],
   ])('%s is told about straight quotes', (text, problem) => {
     expect(() => read(text)).toThrow(`desk.yaml:${problem}`)
   })

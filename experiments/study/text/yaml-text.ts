@@ -139,7 +139,7 @@ function settle(node: Scalar, text: string, fail: Fail): void {
   if (!isExact && /^\d+$/.test(source)) node.value = source
 }
 
-const straightQuotes = 'YAML does not treat curly quotes as quotes; write straight ones, "..."'
+const straightQuotes = 'YAML does not treat curly quotes as quotes; write straight quotes, "..."'
 
 function lineOf(text: string, offset: number): string {
   return text.slice(text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1)[0]!
@@ -164,7 +164,7 @@ function wrongIndent(text: string, offset: number): Parameters<Fail> | undefined
     /^(((?: |- )*)[^\n:]+: +(?:[^\n:]|:\S)+\n(?:\s*?\n)*( +))[\w.]+:\s/.exec(text.slice(start)) ?? []
   if (before === undefined || next.length <= own.length) return undefined
   return RegExp(`^${next}\\w`).test(lineOf(text, start - 1))
-    ? ['this line is indented less than those above and below it; align it with them', start + own.length]
+    ? ['this line is indented less than the lines above and below it; align it with them', start + own.length]
     : ['this line is indented more than the one above, which already has a value; align the two', start + before.length]
 }
 
@@ -199,9 +199,9 @@ function explain({ code, message }: YAMLError, line: string, opened: number | un
     case 'TAB_AS_INDENT':
       return 'a tab is used for indentation; YAML allows only spaces: put two spaces in its place'
     case 'BAD_INDENT':
-      return 'this line is not aligned with those above; indent the keys of a map alike, and begin each item of a list with "- "'
+      return 'this line is not aligned with the lines above; indent the keys of a map alike, and begin each item of a list with "- "'
     case 'BAD_DQ_ESCAPE':
-      return "a backslash has a special meaning in double quotes; write single ones, '...'"
+      return "a backslash has a special meaning in double quotes; write single quotes, '...'"
     case 'DUPLICATE_KEY':
       return 'this key is given twice in the same map; keep one of the two, or correct the indentation'
     case 'BLOCK_AS_IMPLICIT_KEY':

@@ -42,7 +42,9 @@ export function withCommonNames(root: Place, content: StudyContent, model: Model
   if (measure?.length === 0)
     throw root
       .at('measure')
-      .error('it has none of these metrics; add one of its own, or give that the common name under its "metrics"')
+      .error(
+        'it has none of these metrics; add one of its own metrics, or give such a metric the common name under its "metrics"',
+      )
   return { ...content, metrics, ...(measure && { measure }) }
 }
 

@@ -21,7 +21,7 @@ export function percentileAdvice(metrics: Metrics, name: string): string | undef
   const isSubject = (one: string): boolean => plain(withoutPercentile(one)) === subject
   const single = pooled.some(isSubject) ? undefined : declared.find(isSubject)
   const others =
-    pooled.length === 0 ? 'No metric has other percentiles' : `Any percentile can replace that of ${pooled.join(', ')}`
+    pooled.length === 0 ? 'No metric has other percentiles' : `You can choose any percentile in ${pooled.join(', ')}`
   if (single !== undefined)
     return `"${single}" is one number per run, so it has no percentiles to choose from. ${others}`
   const meant =

@@ -53,7 +53,7 @@ export function numbersProblem({ hosts = 'all', pick }: SiteFault, count: number
   if (beyond !== undefined) return ` names the host ${beyond}, but ${owner} ${count}. Hosts are counted from 0.`
   const most = hosts === 'all' ? count : new Set(hosts).size
   if (typeof pick !== 'number' || pick <= most) return undefined
-  return ` picks ${pick} of ${hosts === 'all' ? `the ${count} hosts that ${owner}` : `its ${most} hosts`}; expected a whole number from 0 to that.`
+  return ` picks ${pick} of ${hosts === 'all' ? `the ${count} hosts that ${owner}` : `its ${most} hosts`}; expected a whole number from 0 to ${most}.`
 }
 
 /**

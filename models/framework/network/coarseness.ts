@@ -30,7 +30,7 @@ const reasons = {
   queueing:
     'Short messages would wait in queues that transfers fill, which only the level "packets" has. Set network.level to packets.',
   sharing:
-    'At the level "latency" transfers take an access link in turn, where real ones share it. Set network.level to flows.',
+    'At the level "latency" transfers use an access link one at a time, whereas real transfers share it. Set network.level to flows.',
   withdrawal:
     'At the level "latency" a cancelled transfer keeps its place at the access links. Set network.level to flows.',
 } as const

@@ -590,7 +590,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     if (ofLevel) remarks.push({ kind: 'law', subject: 'network.level', text: ofLevel })
     if (this.hasEscapees) {
       const text =
-        'The model has first read network.machines while messages were waiting at an uplink, and a crash does not discard those. Read it in build.'
+        'The model has first read network.machines while messages were waiting at an uplink, and a crash does not discard those messages. Read it in build.'
       remarks.push({ kind: 'law', subject: 'network.machines', text })
     }
     if (this.usesTcp && s.loss > 0) {

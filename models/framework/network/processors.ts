@@ -283,7 +283,7 @@ export class Processors {
     const name = this.nameOf(host)
     const keys = `network.${this.roles.length === 1 ? '' : `${role}.`}`
     const more = cores === 1 ? '' : `, or raise ${keys}cores`
-    const which = count === 1 ? '' : `, that of ${role}[${host - first}],`
+    const which = count === 1 ? '' : `, on ${role}[${host - first}],`
     const text = `T${name.slice(1)}${which} is ${problem} Lower the load or ${messageCost > 0 ? `${keys}messageCost` : 'the time of its work'}${more}.`
     return { kind, subject: name, text, causes: [name], load }
   }

@@ -140,7 +140,7 @@ class Protocol {
     if (settings === undefined)
       return refuse(`the model has no such role.${didYouMean(String(name), names)} Its roles are ${names.join(', ')}.`)
     if (!(Class?.prototype instanceof Node))
-      refuse('expected a class that extends Node, without "new". The number of nodes is that of the role.')
+      refuse('expected a class that extends Node, without "new". The role sets the number of nodes.')
     if (transport.tasks.areAllMade || [...this.roles.keys()].some((one) => one.settings === settings))
       refuse('call it once for each role, in build. For two kinds of nodes, declare two roles.')
     const option = Object.keys(options).find((key) => !optionNames.includes(key))
@@ -163,7 +163,7 @@ class Protocol {
     for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
       if (reservedNames.includes(name))
         throw new SimulationError(
-          `${role.Class.name} has its own "${name}", which hides that of Node. Give it another name.`,
+          `${role.Class.name} has its own "${name}", which hides the member of Node with that name. Give it another name.`,
         )
       if (typeof value !== 'function' || replaceable.has(name)) continue
       const sent = getOrInsert(this.sent, name, () => this.network.sim.counter(`network.messages[${name}]`))

@@ -189,7 +189,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
     const lost = (Math.min(beyondOffer(-1), beyondOffer(1)) * seen.fromOrigins) / seen.downloaded
     if (p.bandwidth === 'max-min' || !(lost > notableLoss)) return []
     const text =
-      'Slow downlinks leave a part of the uplink of the seed unused, which TCP would give to the other leechers, so these take too long. Set bandwidth=max-min.'
+      'Slow downlinks leave a part of the uplink of the seed unused, which TCP would give to the other leechers, so their downloads take too long. Set bandwidth=max-min.'
     return [{ kind: 'unrealistic', subject: 'bandwidth', text }]
   }
 

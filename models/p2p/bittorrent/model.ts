@@ -258,7 +258,8 @@ export default defineModel({
     )
       return 'a server chokes nobody, so a mix, or a choker of your own, needs distribution = swarm.'
     const unsupported = p.client === 'libtorrent' && mainlineOnlySetting(p)
-    if (unsupported) return `client is libtorrent, which has no ${unsupported}: change that, or set client=mainline.`
+    if (unsupported)
+      return `client is libtorrent, which has no ${unsupported}: change that setting, or set client=mainline.`
     if (p.roundTrip >= p.chokeInterval && p.distribution === 'swarm')
       return `roundTrip is ${p.roundTrip} s and chokeInterval ${p.chokeInterval} s: expected a shorter round trip, or nothing arrives before the next choke.`
     return undefined
@@ -339,7 +340,7 @@ function differencesFromLibtorrent(p: BitTorrent): Remark[] {
       "A choker of your own replaces libtorrent's timers and its order of neighbours too, and choking.builtIn has the rules of Mainline. That alone changes the times: as the baseline, also run a file that only calls choking.builtIn.",
     upload:
       Math.max(p.seedUpload, typicalUpload(p), p.fastShare > 0 ? p.fastUpload : 0) > fastestLimitedUplink &&
-      'The uplinks stand for the rate limiter of libtorrent, whose ticks can hold a connection far below a limit of over 100 Mbit/s. For fast links, set client=mainline.',
+      'The uplinks represent the rate limiter of libtorrent, whose ticks can hold a connection far below a limit of over 100 Mbit/s. For fast links, set client=mainline.',
     chokeInterval:
       !Number.isInteger(p.chokeInterval) && 'libtorrent counts whole seconds, so chokeInterval is rounded up.',
     blocksPerPiece:

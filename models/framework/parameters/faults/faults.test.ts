@@ -106,7 +106,7 @@ describe('a list of faults', () => {
     ['[{kind: crash, host: -1}]', '[0,"host"] "-1": expected a number >= 0'],
     [
       '[{kind: crash, host: 1, for: expo(5s)}]',
-      '[0,"for"] "expo(5s)" cannot be read: Law "expo(5s)": there is no law "expo"',
+      '[0,"for"] "expo(5s)" cannot be read: Distribution "expo(5s)": there is no distribution "expo"',
     ],
     [
       '[{kind: crash, host: 1, every: 5s}]',
