@@ -71,7 +71,7 @@ const groups = {
   'Your own models and data': [addInit, addNew, addImport, addFit, addMeasure, addCompletion],
 }
 
-/** Those that most people need, which `--help` lists, each with what it does in a line. */
+/** The commands that most people need, which `--help` lists, each with a one-line description. */
 export const common: Readonly<Record<string, string>> = {
   list: 'list the models and the bundled studies',
   describe: 'show the parameters and metrics of a model or part',
@@ -79,11 +79,11 @@ export const common: Readonly<Record<string, string>> = {
   sweep: 'run a study, and write CSV files and charts',
   explore: 'watch and change a system in the browser',
   limit: 'find the highest load that meets an objective',
-  plan: 'find what breaks first under a load, and what is enough',
+  plan: 'find the bottleneck under a load, and the size each part needs',
   calibrate: 'find unknown parameters from a load test or a log',
   explain: 'show how one run became overloaded, or where its time went',
   chart: 'redraw the charts of a study, for a paper',
-  check: 'judge the claims of a study by its results',
+  check: 'check the claims of a study against its results',
   compare: 'test whether two versions give different results',
   validate: 'compare the models with theory and papers',
   init: 'start a project for your own models and studies',

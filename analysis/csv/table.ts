@@ -22,7 +22,7 @@ const NOTHING = '\u001f'
 
 /**
  * The rows of a table as people, spreadsheets and other programs save it: cells parted by commas, semicolons or tabs, with
- * line ends of any kind, and with decimal commas where no comma parts cells. Empty rows and columns are passed over.
+ * line ends of any kind, and with decimal commas where no comma parts cells. Empty rows and columns are skipped.
  */
 export function tableRows(written: string, fail: Fail, { comments, spaces, exact }: TableForm = {}): TableRow[] {
   // With `exact`, if the first line ends in a plain \n, any \r is taken to belong to a cell and is kept.
@@ -107,7 +107,7 @@ function plainRows(text: string, { delimiter, trim, from_line: from, comment }: 
 /** What stands above the names of the columns would be taken for one of them. */
 function refuseTitle([first, ...others]: readonly TableRow[], fail: Fail): void {
   if (first === undefined || !isAlone(first) || others.every(isAlone)) return
-  const problem = `"${first.cells[0]}" stands alone in the first row; expected a name for each column there`
+  const problem = `"${first.cells[0]}" is the only cell in the first row; expected a name for each column there`
   throw fail(first.line, `${problem}: remove the lines above the header`)
 }
 

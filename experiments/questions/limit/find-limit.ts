@@ -56,7 +56,7 @@ export interface Limit {
   readonly within: string
   /** For each of the first replications, ten at most, the farthest value tried at which its own run meets the objective. */
   readonly each: readonly (number | undefined)[]
-  /** Of the value that is shown to hold, or else of the one with most. */
+  /** Replications of the value that is shown to hold, or else of the value with the most replications. */
   readonly replications: number
   readonly runs: number
   /** Why it is undecided and what would decide it, and whatever else limits the answer; a sentence each. */
@@ -76,7 +76,7 @@ export interface LimitOptions
   extends Omit<StudyOptions, 'sampler'>, Partial<Pick<BoundaryQuestion, 'onProbe' | 'isLast' | 'events'>> {}
 
 const overloadedAtLimit =
-  'Beyond the limit the model has no steady state. That counts as a failure, even if the metrics of the objective are spared.'
+  'Beyond the limit the model has no steady state. That counts as a failure, even if the metrics of the objective are not affected.'
 
 /** Events of a round of the bisection, unless `atMost` is given: a few minutes. */
 const eventsOfRound = 1e9

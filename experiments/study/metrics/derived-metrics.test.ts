@@ -83,7 +83,7 @@ describe('a derived metric', () => {
     ['x: meanWiat', 'Did you mean "meanWait"'],
     ['x: p99Wait / meanWait', 'pooled over the runs'],
     ['x: 1 / p99Wait', 'pooled over the runs'],
-    ['x: 2 * median(meanWait)', 'around the whole expression'],
+    ['x: 2 * median(meanWait)', 'enclose the whole expression'],
     ['x: "percentile(meanWait, 0.99)"', 'from 1 to below 100'],
     ['x: sum(meanWait)', 'one metric by a key'],
     ['x: meanWait > 1', 'expected a number'],
@@ -107,7 +107,7 @@ charts: [{ id: a, kind: line, x: arrivalRate, y: each }]`)
 
 describe('a percentile over runs', () => {
   it('lies between two order statistics', async () => {
-    // Of 10 fair coins at most one shows heads with probability 11/1024, and at most two with 56/1024 > 2.5 %.
+    // At most one of 10 fair coins shows heads with probability 11/1024, and at most two with 56/1024 > 2.5 %.
     const { x, verdict } = await resultsOf('median(meanWait)', 10)
     expect([x.low, x.estimate, x.high]).toEqual([2, 5.5, 9])
     expect(['x < 9.1', 'x < 8.9', 'x < 1.9'].map(verdict)).toEqual(['PASS', 'UNDECIDED', 'FAIL'])

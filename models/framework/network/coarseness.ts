@@ -30,14 +30,14 @@ const reasons = {
   queueing:
     'Short messages would wait in queues that transfers fill, which only the level "packets" has. Set network.level to packets.',
   sharing:
-    'At the level "latency" transfers take an access link in turn, where real ones share it. Set network.level to flows.',
+    'At the level "latency" transfers use an access link one at a time, whereas real transfers share it. Set network.level to flows.',
   withdrawal:
     'At the level "latency" a cancelled transfer keeps its place at the access links. Set network.level to flows.',
 } as const
 
 type Reason = keyof typeof reasons
 
-/** Of the short or the long messages since the warm-up: their least time, and what each reason would change, s. */
+/** For the short or the long messages since the warm-up: their least time, and what each reason would change, s. */
 type Times = Record<Reason | 'least', number>
 
 const noTimes = (): Times => ({
