@@ -33,9 +33,9 @@ export function percentileOf(
   metrics: readonly Pick<MetricDescription, 'name' | 'quantile' | 'pooledWith'>[],
   name: string,
 ): string | undefined {
-  return metrics.find(
-    (metric) => metric.quantile !== undefined && metric.pooledWith === undefined && observedName(metric.name) === name,
-  )?.name
+  const named = metrics.filter((metric) => metric.quantile !== undefined && observedName(metric.name) === name)
+  // Under a common name such as `latency`, all of them are pooled with the released metric.
+  return (named.find(({ pooledWith }) => pooledWith === undefined) ?? named[0])?.name
 }
 
 /**
