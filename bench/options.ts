@@ -14,7 +14,7 @@ Then measures the project's targets for speed, and ends with 1 if a limit is mis
   --json FILE       write the figures there too
   --rounds N        rounds of each benchmark, default 9, of most targets ${ROUNDS}; with --compare, the most pairs
   --targets         only the targets
-  --write           with --targets: put the figures into bench/README.md and README.md
+  --write           with --targets: put the figures into bench/README.md
   --save            keep the figures as baseline, which later runs on this machine are shown against
 
   --compare REV     compare the working tree with a git revision: slower, faster, equal within the margin or

@@ -78,24 +78,11 @@ export function withTable(page: string, targets: readonly Target[], outcomes: re
   return [...lines.slice(0, first), ...rows, ...lines.slice(end)].join('\n')
 }
 
-/** A page with new figures, of two digits, in the rows that begin with `| workload | figure unit |`. */
-export function withHeadlines(page: string, outcomes: readonly Outcome[]): string {
-  const renewed = (line: string): string => {
-    const outcome = outcomeOf(outcomes, (target) => isOf(line, target))
-    if (outcome === undefined) return line
-    const figure = median(outcome.figures)
-    return line.replace(/(?<= \| )[\d.]+(?= )/, figure >= 10 ? figure.toFixed(0) : figure.toPrecision(2))
-  }
-  return page.split('\n').map(renewed).join('\n')
-}
-
 /**
- * Writes what was measured into bench/README.md and README.md.
+ * Writes what was measured into bench/README.md.
  * @param root of the checkout
  */
 export function writePages(root: string, targets: readonly Target[], outcomes: readonly Outcome[]): void {
-  const rewrite = (file: string, change: (page: string) => string): void =>
-    writeFileSync(join(root, file), change(readFileSync(join(root, file), 'utf8')))
-  rewrite('bench/README.md', (page) => withTable(page, targets, outcomes))
-  rewrite('README.md', (page) => withHeadlines(page, outcomes))
+  const file = join(root, 'bench/README.md')
+  writeFileSync(file, withTable(readFileSync(file, 'utf8'), targets, outcomes))
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { measureTargets } from './measure.ts'
-import { passes, report, verdictOf, withHeadlines, withTable } from './report.ts'
+import { passes, report, verdictOf, withTable } from './report.ts'
 import { type Bar, inTurn, NotInstalled, type Target } from '../../target.ts'
 
 function target(name: string, figures: readonly number[], bar: Bar = { atLeast: 2 }): Target {
@@ -65,10 +65,4 @@ it('writes the rows that were measured, keeps the others and drops those of no t
     '',
     'Text.',
   ])
-})
-
-it('renews a headline figure only where both workload and unit are those of a target', () => {
-  const page = '| 10 queues | 7 times SimPy | 3 parts |\n| 10 queues | 7 times C++ | |'
-  const outcomes = measureTargets([target('10 queues', [12.4])])
-  expect(withHeadlines(page, outcomes)).toBe(page.replace('7 times SimPy', '12 times SimPy'))
 })
