@@ -53,11 +53,10 @@ it('installs every file to which an installed page links', () => {
   expect(broken).toEqual([])
 })
 
-it('leads to every page under docs/ from the README', () => {
-  const unlinked = [...pages.keys()].filter(
-    (page) => /^docs\/(?!decisions\/)/.test(page) && !pages.get('README.md')!.includes(`](${page})`),
-  )
-  expect(unlinked).toEqual([])
+it('leads to every page under docs/ from the index, and to the index from the README', () => {
+  const paths = [...pages.keys()].flatMap((page) => /^docs\/(?!decisions\/|README)(.*)/.exec(page)?.[1] ?? [])
+  expect(paths.filter((path) => !pages.get('docs/README.md')!.includes(`](${path})`))).toEqual([])
+  expect(pages.get('README.md')).toContain('](docs/README.md)')
 })
 
 it('finds every file that a page names by its path', () => {

@@ -103,15 +103,16 @@ it('has the checkout and the agents that the pages show', () => {
   expect(read('../docs/systems/llm.md')).toContain(read('agents.yaml'))
 })
 
-it('has the thread pool, the table and the chart that the README shows', async () => {
+it('has the thread pool and the chart that the guide shows', async () => {
   await meanwhile(['sweep', 'examples/thread-pool.yaml'])
   const result = (file: string) => readFileSync(join(folder, 'results/thread-pool', file), 'utf8')
-  for (const text of [read('thread-pool.yaml'), result('estimates.csv')]) expect(read('../README.md')).toContain(text)
+  expect(read('../docs/guide/1-run-a-study.md')).toContain(read('thread-pool.yaml'))
   await expect(result('charts/response.svg')).toMatchFileSnapshot(join(examples, 'output/thread-pool.svg'))
 })
 
 it('has the shop and the chart that the pages show', async () => {
-  for (const page of ['README.md', 'docs/systems/systems.md']) expect(read(`../${page}`)).toContain(read('shop.yaml'))
+  for (const page of ['docs/samples.md', 'docs/systems/systems.md'])
+    expect(read(`../${page}`)).toContain(read('shop.yaml'))
   await meanwhile(['sweep', 'examples/shop.yaml'])
   const chart = readFileSync(join(folder, 'results/shop/charts/latency.svg'), 'utf8')
   await expect(chart).toMatchFileSnapshot(join(examples, 'output/shop.svg'))

@@ -1,4 +1,4 @@
-// The studies of the README and the guide, read from those pages. So what we teach is what we measure.
+// The studies of the guide and the short samples, read from those pages. So what we teach is what we measure.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
@@ -7,7 +7,7 @@ import { studyRound, type Workload } from './workload.ts'
 
 /** From the root of the package. */
 export const pages: readonly string[] = [
-  'README.md',
+  'docs/samples.md',
   ...readdirSync(join(packageRoot, 'docs/guide'))
     .filter((name) => name.endsWith('.md'))
     .toSorted()

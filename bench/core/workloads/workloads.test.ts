@@ -12,7 +12,7 @@ describe('the benchmarks', () => {
     await expect(findWorkload('hold/none')).rejects.toThrow('There is no workload "hold/none".')
   })
 
-  it('have the studies of the README and the guide, and the model that the README runs without one', async () => {
+  it('have the studies of the guide and the short samples, and the model that has no study there', async () => {
     const names = (await allWorkloads()).map(({ name }) => name)
     expect(names).toEqual(expect.arrayContaining(['samples/shop', 'samples/majority', 'samples/reports']))
     expect(names).not.toContain('samples/reporter')
