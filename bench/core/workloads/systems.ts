@@ -3,7 +3,7 @@ import { system } from '../../../models/parts/index.ts'
 import { runsOf } from './runs.ts'
 import type { Workload } from './workload.ts'
 
-/** The service of the guide's page on regressions. */
+/** The service of docs/samples.md. */
 const service = system({
   name: 'systems/service',
   title: 'Service',
