@@ -51,8 +51,8 @@ export class Quantiles {
   private highest = -Infinity
   /** Whether all observations >= 0 are integers. */
   private isWhole = true
-  /** @internal What records them. In a `WeakMap`, it would keep its run in memory until a full garbage collection. */
-  owner: object | undefined = undefined
+  /** Private, so that JSON, clones and comparisons of the observations do not reach the whole run. */
+  #owner: object | undefined = undefined
 
   /**
    * @param options.significantDigits 1..5, default 3.
@@ -68,6 +68,16 @@ export class Quantiles {
     this.name = name
     this.significantDigits = digits
     this.shift = MANTISSA_BITS_IN_HIGH_WORD - (BUCKET_BITS[digits] as number)
+  }
+
+  /** @internal What records them. In a `WeakMap`, it would keep its run in memory until a full garbage collection. */
+  get owner(): object | undefined {
+    return this.#owner
+  }
+
+  /** @internal */
+  set owner(owner: object | undefined) {
+    this.#owner = owner
   }
 
   /**

@@ -1,6 +1,6 @@
 // A request begins every 0.1 s. Its fate follows from its number, so the right values hold by construction.
 import { describe, expect, it } from 'vitest'
-import { Simulation } from '../../../engine/index.ts'
+import { Quantiles, Simulation } from '../../../engine/index.ts'
 import { type AccountOptions, defineModel, RequestAccount, requestMetrics, simulate } from '../index.ts'
 
 interface Setting extends AccountOptions {
@@ -93,4 +93,12 @@ it('refuses to end a request with a time at which none began', () => {
   sim.run()
   expect(() => account.succeed(1.5)).toThrow('has no open request that began at t=1.5 s')
   expect(account.succeed(1 - 1e-15)).toBeUndefined()
+})
+
+it('has latencies that can be saved, cloned and compared without their run', () => {
+  const { latencies } = new RequestAccount(new Simulation({ seed: '1' }))
+  const plain = new Quantiles(latencies.name)
+  expect(JSON.stringify(latencies)).toBe(JSON.stringify(plain))
+  expect(structuredClone(latencies)).toEqual(structuredClone(plain))
+  expect(latencies).toEqual(plain)
 })
