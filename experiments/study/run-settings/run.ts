@@ -51,7 +51,8 @@ export function readRun(
   // A warm-up that is detected from the data always fits in the horizon, so only the horizon is checked.
   const problem = windowProblem(given?.rule === 'mser-5' ? 0 : warmUp, horizon)
   if (problem !== undefined) {
-    const advice = given ? '' : ' The warm-up is the model\'s default; "warmUp" under "run" changes it.'
+    const origin = run.atLeast === undefined ? "the model's default" : 'that of run.atLeast'
+    const advice = given ? '' : ` The warm-up is ${origin}; "warmUp" under "run" changes it.`
     throw place.at(run.horizon === undefined ? 'warmUp' : 'horizon').error(problem + advice)
   }
   // The number of the model may be odd, which would leave one run without its twin.
