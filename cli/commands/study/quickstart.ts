@@ -46,7 +46,7 @@ async function quickstart({ jobs, out, all, main }: Options): Promise<void> {
     print(`${name} (${entries.length + 1} of ${studies.length})`)
     printIndented(question)
     const result = await runSweep(study, folder, { jobs }, study.description.limits ? undefined : threads)
-    if (!result.complete)
+    if (!result.complete || result.isStopped)
       return stop(`${result.saved} of ${result.total} runs of ${name} saved; run the same command to resume.`)
     reportFailures(result)
     const answer = answerOf(result)

@@ -124,7 +124,7 @@ export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
   const time = (seconds: number): string => `${seconds}s`
   const { replications, seed, confidence } = setting.description
   const { warmUp, horizon } = plan.enough[0]?.test.window ?? setting.description
-  const { pairs, limits, budget } = study.content.run ?? {}
+  const { atLeast, pairs, limits, budget } = study.content.run ?? {}
   // A default window that misses a fault or a peak stays unwritten: stating it would silence the warning.
   const isWritten = (key: 'warmUp' | 'horizon'): boolean =>
     (key === 'warmUp' || scenario.missedPeaks.length === 0) &&
@@ -146,7 +146,9 @@ export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
     run: {
       ...(isWritten('warmUp') && { warmUp: time(warmUp) }),
       ...(isWritten('horizon') && { horizon: time(horizon) }),
-      ...Object.fromEntries(Object.entries({ pairs, limits, budget }).filter(([, value]) => value !== undefined)),
+      ...Object.fromEntries(
+        Object.entries({ atLeast, pairs, limits, budget }).filter(([, value]) => value !== undefined),
+      ),
       replications,
       seed,
       confidence,

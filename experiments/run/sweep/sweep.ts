@@ -172,6 +172,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     const advice = lengthAdvice(settled, summary, findings.runs, !study.rules.grows)
     const hint = advice ?? controlHint(study, findings)
     const extras = { findings, keptPrevious, hasFormulas: formulas.length > 0, hint, advice }
+    const isStopped = options.signal?.aborted
     const overloaded =
       study.model.system === undefined
         ? overloadedLinks(settled.factors, findings.runs).map(({ link, ...seen }) => ({
@@ -180,7 +181,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
             ...seen,
           }))
         : overloadedParts(findings.runs)
-    return { out, description: settled, ...counts, complete: true, summary, overloaded, warnings, ...extras }
+    return { out, description: settled, ...counts, complete: true, isStopped, summary, overloaded, warnings, ...extras }
   } finally {
     clearTimeout(loading)
     ended.abort()

@@ -30,7 +30,7 @@ it('run.atLeast shortens only the runs that may be short, in a sweep and in a si
   expect(specs.at(-1)!.horizon).toBeGreaterThan(5000)
   expect(settingOfStudy(study, { parameters: { arrivalRate: '0.5' } }).description.horizon).toBe(1050)
   expect(planOf(await read(`${atLeast}, horizon: 300s`)).specs.at(-1)).toMatchObject({ warmUp: 50, horizon: 300 })
-  await expect(read(`${atLeast}, horizon: 40s`)).rejects.toThrow('The warm-up is that of run.atLeast')
+  await expect(read(`${atLeast}, horizon: 40s`)).rejects.toThrow('The warm-up is set by run.atLeast')
   await expect(read(`${atLeast}, terminating: true`)).rejects.toThrow('run.atLeast needs runs with a steady state')
   await expect(read('atLeast: { warmUp: 5s, horizon: 5s }')).rejects.toThrow('a finite time after the warm-up')
 })

@@ -51,7 +51,7 @@ export function readRun(
   // A warm-up that is detected from the data always fits in the horizon, so only the horizon is checked.
   const problem = windowProblem(given?.rule === 'mser-5' ? 0 : warmUp, horizon)
   if (problem !== undefined) {
-    const origin = run.atLeast === undefined ? "the model's default" : 'that of run.atLeast'
+    const origin = run.atLeast === undefined ? "the model's default" : 'set by run.atLeast'
     const advice = given ? '' : ` The warm-up is ${origin}; "warmUp" under "run" changes it.`
     throw place.at(run.horizon === undefined ? 'warmUp' : 'horizon').error(problem + advice)
   }

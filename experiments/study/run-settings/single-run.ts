@@ -146,7 +146,8 @@ function runOf(model: Model, options: SingleRunOptions, study: Partial<StudyDesc
   // A warm-up that is detected from the data always fits in the horizon, so only the horizon is checked.
   const problem = windowProblem(warmUpRule === undefined ? warmUp : 0, horizon)
   if (problem !== undefined) {
-    const advice = options.warmUp === undefined ? " The warm-up is the model's default; --warm-up changes it." : ''
+    const origin = study.warmUp === undefined ? "the model's default" : 'set by the study or its model'
+    const advice = options.warmUp === undefined ? ` The warm-up is ${origin}; --warm-up changes it.` : ''
     throw new Error(problem + advice)
   }
   const seed = seedText(options.seed ?? study.seed ?? model.run.seed ?? defaultSeed)
