@@ -52,6 +52,18 @@ it('keeps CENSORED on a slowdown and on the shares of a part, which are not foll
   expect(rowOf(await swept({ system }), 'retry.gaveUp').flags).toContain('CENSORED=3')
 })
 
+it.each([
+  ['threads/thread-pool', { load: 'open', threads: 10, cpu: '1us', blocking: '100ms' }],
+  ['queueing/mmc', { servers: 10, serviceRate: 10 }],
+])('keeps CENSORED on the share that had to wait in %s, which lacks those that still wait', async (model, fix) => {
+  // Over half of the requests arrive in the spike and wait, but few of them have started by the horizon.
+  const results = await swept({ model, fix: { ...fix, arrivalRate: 'steps(50/s, 500/s at 8s)' } })
+  expect(rowOf(results, 'waitProbability').flags).toContain('CENSORED=3')
+  expect(rowOf(results, 'throughput').flags.join()).not.toContain('CENSORED')
+  const calm = await swept({ model, fix: { ...fix, arrivalRate: 50 } })
+  expect(rowOf(calm, 'waitProbability').flags.join()).not.toContain('CENSORED')
+})
+
 it('keeps CENSORED in a model without an account, whose jobs are still in service', async () => {
   const results = await swept({ model: 'queueing/mmc', fix: { arrivalRate: 10, serviceRate: 0.2, servers: 100 } })
   expect(results.summary.find(({ unit }) => unit === 's')!.flags).toContain('CENSORED=3')

@@ -110,8 +110,8 @@ function valueOf(name: string, quantile: number | undefined, given: Given[string
 
 const talliesBehind = new WeakMap<Given, ReadonlyMap<string, Tally>>()
 
-/** The tally that `build` has returned for a share, if it has. */
-export const tallyOf = (given: Given, share: string): Tally | undefined => talliesBehind.get(given)?.get(share)
+/** The tally that `build` has returned for a metric, if it has. */
+export const tallyOf = (given: Given, name: string): Tally | undefined => talliesBehind.get(given)?.get(name)
 
 /**
  * The responses that some statistics stand for. What is none of them is left for `checkResponses` to refuse.
@@ -131,7 +131,7 @@ export function responsesOf(
       remarks.push({ kind: 'unrecovered', subject: name, text, ...(onRequest && { onRequest }) })
       return soFar
     }
-    if (one instanceof Tally && (one.mean === 0 || one.mean === 1)) tallies.set(name, one)
+    if (one instanceof Tally) tallies.set(name, one)
     if (typeof one !== 'object' || one === null || one instanceof Quantiles) return one
     return 'mean' in one ? one.mean : 'rate' in one ? one.rate : (one as never)
   }

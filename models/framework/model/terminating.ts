@@ -15,7 +15,7 @@ import { censoredFraction, isOfWaits, type Remark } from '../metrics/remarks.ts'
 import { sketchText } from '../metrics/sketch.ts'
 import { toDigits } from '../values/numbers.ts'
 import type { Model } from './declaration.ts'
-import { countsFailures, type Given, quantileOfAll } from './responses.ts'
+import { countsFailures, type Given, quantileOfAll, tallyOf } from './responses.ts'
 
 /** The longest further time, in horizons. A queue that is served in order drains within it up to a load of 5. */
 const furtherHorizons = 4
@@ -104,7 +104,7 @@ export function* followRequests(
     const isClass = followed.some((other) => other.account.classes.includes(account))
     return isClass ? [] : [{ kind: 'hanging', subject, text: `${text} They hang, and count as failed.` }]
   })
-  const remarks = [...ofWindow, ...ofCohorts].map((one) =>
+  const remarks = [...ofWindow, ...ofCohorts, ...censoredTallies(measured.given, ofWindow)].map((one) =>
     (one.kind === 'censored' || one.kind === 'short') && exempts.length > 0 ? { ...one, exempts } : one,
   )
   return { responses, sketches, remarks }
@@ -157,6 +157,13 @@ function stillServed({ monitors }: Simulation): Remark[] {
     .filter((one) => one instanceof TimeWeighted)
     .filter(({ name, level }) => level > Math.max(1, censoredFraction * (started.get(name) ?? Infinity)))
     .map(({ name }) => ({ kind: 'censored', subject: name, text: '' }))
+}
+
+/** A backlog is missing from every mean over jobs, such as the share that had to wait, and not only from the times. */
+function censoredTallies(given: Given, remarks: readonly Remark[]): Remark[] {
+  const backlog = remarks.find(({ kind, biases = [] }) => kind === 'censored' && biases.length === 0)
+  const biases = Object.keys(given).filter((name) => tallyOf(given, name) !== undefined)
+  return backlog === undefined || biases.length === 0 ? [] : [{ ...backlog, biases }]
 }
 
 /** A warning about open jobs without its advice, since another run length would answer another question. */

@@ -108,7 +108,8 @@ export function withPolicies(model: Model, sources: PolicySources, ignored: read
         started[name] = replaced(started[name], level, bind(sim, name, level, p, monitors))
       const read = model.build(sim, started)
       const none = Object.fromEntries(newMetrics.map((name) => [name, undefined]))
-      return () => ({ ...read(), ...none, ...responsesOf(monitors, metrics) })
+      // It is changed in place, since `tallyOf` knows it by its identity.
+      return () => Object.assign(read(), none, responsesOf(monitors, metrics))
     },
   }
 }
