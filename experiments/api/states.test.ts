@@ -22,7 +22,7 @@ const calls = (fix: object, more: object = {}) =>
     ...more,
   })
 
-const system = (rate: number, retry: object = {}, web: object = {}) =>
+const system = (rate: number | string, retry: object = {}, web: object = {}) =>
   sweep({
     title: 'Calls',
     system: {
@@ -56,6 +56,14 @@ describe('a collapse', () => {
     const outage = { callRate: 40, timeout: '200ms', outageStart: 12, outageLength: 3 }
     expect(stateOf(await calls({ ...outage, attempts: 4 }))).toBe('overloaded')
     expect(stateOf(await calls({ ...outage, attempts: 1 }))).toBe('measured')
+  })
+
+  it('is not seen in a backlog that still drains after a load spike', async () => {
+    // After the spike, two attempts offer 80/s and three 120/s.
+    const spike = { callRate: 'steps(40/s, 200/s at 6s, 40/s at 9s)', backoff: 'none' }
+    expect(stateOf(await calls({ ...spike, attempts: 2 }))).toBe('rough')
+    expect(stateOf(await calls({ ...spike, attempts: 3 }))).toBe('overloaded')
+    expect(stateOf(await system(spike.callRate, { attempts: 2 }))).not.toBe('overloaded')
   })
 
   it('is not seen in a long queue that is stable', async () => {

@@ -30,7 +30,7 @@ export function collapsedParts(model: Model, runs: Runs): Map<string, number> {
     if (failing.length === 0) continue
     const parts = [...awaitedBy([partOf(model, success)], model.system?.parts ?? {}).keys()]
     const count = failing.filter((run) =>
-      parts.some((part) => keepsGrowing(part, run) || isSaturated(model, part, run)),
+      parts.some((part) => !drains(part, run) && (keepsGrowing(part, run) || isSaturated(model, part, run))),
     ).length
     const isMetastable = risks.some(({ subject }) => parts.includes(partOf(model, subject)))
     if (count > (isMetastable ? 0 : runs.length / 2))
@@ -48,6 +48,10 @@ function endsFailing(success: string, clients: string, { courses, responses, rem
     remarks.some(({ abandonedBy = [] }) => abandonedBy.some((one) => ['', one].includes(clients)))
   )
 }
+
+/** Whether a part is working off the backlog of a load spike or an outage. Its requests fail until it has caught up. */
+const drains = (part: string, { courses, remarks = [] }: RunRecord): boolean =>
+  courses === undefined && remarks.some((one) => one.drains && ['', one.subject].includes(part))
 
 /** A limited queue cannot keep growing, but its servers are never idle. */
 const isSaturated = (model: Model, part: string, { responses }: RunRecord): boolean =>

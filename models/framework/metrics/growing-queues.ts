@@ -74,11 +74,16 @@ export class GrowingQueues {
     return found
   }
 
-  /** Adds to a warning about unfinished waits the time since which the queue has grown. */
+  /** Adds to a warning about unfinished waits that the queue drains, or the time since which it has grown. */
   date(remark: Remark): Remark {
-    const { longest } = this
     const { kind, subject, text } = remark
-    if (longest === undefined || kind !== 'censored' || !`${subject}.`.startsWith(`${longest.where}.`)) return remark
+    if (kind !== 'censored') return remark
+    this.#findNew()
+    const isSubject = ({ where }: Drowning): boolean => `${subject}.`.startsWith(`${where}.`)
+    const own = this.#levels.filter(({ level, queue }) => level.level > 0 && isSubject(queue))
+    if (own.length > 0 && own.every(({ level }) => isBelowPeak(level))) return { ...remark, drains: true }
+    const { longest } = this
+    if (longest === undefined || !isSubject(longest)) return remark
     return { ...remark, text: `${text} The queue has grown since t=${moment(longest.since)}.` }
   }
 
@@ -106,6 +111,9 @@ export class GrowingQueues {
     }
   }
 }
+
+/** Whether a queue is shorter than at its peak by over two standard deviations of a Poisson count. */
+const isBelowPeak = ({ level, max }: TimeWeighted): boolean => max - level > 2 * Math.sqrt(max)
 
 /** A simulated time in few digits. */
 export const moment = (seconds: number): string => roundedQuantity(seconds, 's')

@@ -48,6 +48,8 @@ export interface Remark {
   readonly spares?: readonly string[]
   /** For a backlog: the sources of requests that give up long before its jobs are served. */
   readonly abandonedBy?: readonly string[]
+  /** @internal For a backlog: present if it is clearly shorter than it has been, as after a load spike. */
+  readonly drains?: true
   /** In a terminating run: the metrics that it does not affect, since their requests were followed to their end. */
   readonly exempts?: readonly string[]
   /** Set by `shortRun` if the run is too short but unbiased: the number of replications that compensates for that. */
