@@ -55,6 +55,14 @@ describe('Markdown', () => {
     expect(tokens.map(({ kind, text }) => (kind ? `<${kind}>` : text)).join('')).toBe(coloured)
   })
 
+  it('hides a comment within a line, but not in code', () => {
+    expect(
+      spansOf('a<!-- b --> `<!-- c -->`')
+        .map(({ text }) => text)
+        .join(''),
+    ).toBe('a <!-- c -->')
+  })
+
   it('has no emphasis in code, in names or in products', () => {
     expect(spansOf('`*a*` max_pool_size 2 * 3 * 4 *b*').filter(({ kind }) => kind !== 'text')).toEqual([
       { kind: 'code', text: '*a*' },
@@ -64,6 +72,20 @@ describe('Markdown', () => {
 })
 
 describe('the documentation in the explorer', () => {
+  it('gives no two pages the same address', () => {
+    expect(new Set(pages.map(({ file }) => file)).size).toBe(pageNames.length)
+  })
+
+  it.for([
+    ['charts', 'docs/studies/charts.md'],
+    ['studies', 'docs/studies/studies.md'],
+    ['network', 'docs/systems/network.md'],
+    ['protocols', 'docs/engine/protocols.md'],
+    ['README', 'README.md'],
+  ])('still opens the address %s of version 1.2', async ([name, file]) => {
+    expect((await loadPage(name!))?.file).toBe(file)
+  })
+
   it('leaves no markup as text', () => {
     const left = pages.flatMap(({ name, spans }) =>
       spans
@@ -88,10 +110,16 @@ describe('the documentation in the explorer', () => {
   })
 
   it.for([
-    ['../studies/studies.md#expressions', '#docs/studies?expressions'],
-    ['#what-is-searched', '#docs/planning?what-is-searched'],
+    ['../studies/studies.md#expressions', '#docs/studies/studies?expressions'],
+    ['#what-is-searched', '#docs/systems/planning?what-is-searched'],
     ['../../engine/README.md', '#docs/engine/README'],
     ['../../models/queueing/mmc/README.md#claims', '#queueing/mmc'],
+    ['network.md', '#docs/systems/network'],
+    ['../engine/network.md', '#docs/engine/network'],
+    ['../README.md', '#docs/index'],
+    ['../../README.md', '#docs/README'],
+    ['../../models/p2p/chord/reference.md', '#docs/models/p2p/chord/reference'],
+    ['../../experiments/studies/queueing/mmc.yaml', '#queueing/mmc'],
     ['../../examples/bank.mjs', undefined],
   ])('leads from %s in docs/systems/planning.md to %s', ([to, address]) => {
     expect(addressOf('docs/systems/planning.md', to!, new Set(['queueing/mmc']))).toBe(address)

@@ -2,7 +2,7 @@
  * The project's Markdown documentation, shown inside the explorer.
  * `open-docs.tsx` loads this file on demand. `pages.ts` fetches a page and maps its links to addresses of the explorer.
  * `markdown.ts` parses the subset of Markdown that the docs use: no block quotes and no HTML.
- * The table of contents is the table under "Documentation" in the README.
+ * The table of contents is the first table of docs/README.md: a topic and its links in each row.
  * @module
  */
 import { type ComponentChildren, h } from 'preact'
@@ -21,17 +21,14 @@ interface DocsProps {
   readonly children: ComponentChildren
 }
 
-/** The README's table of the documentation: a topic and its links in each row. */
-function contentsIn(readme: string): readonly (readonly string[])[] {
-  const [table] = blocksOf(readme.split('\n## Documentation')[1] ?? '')
-  return table?.kind === 'table' ? table.rows.slice(1) : []
-}
-
 async function read(name: string) {
-  const [page, readme] = await Promise.all([loadPage(name), loadPage('README')])
+  const [page, index] = await Promise.all([loadPage(name), loadPage('index')])
   if (page === undefined) return 'missing'
   const blocks: Block[] = blocksOf(page.file === 'LICENSE' ? `# ${page.text}` : page.text)
-  return { name, file: page.file, blocks, contents: contentsIn(readme!.text) }
+  const contents = blocksOf(index!.text)
+    .find((block) => block.kind === 'table')!
+    .rows.slice(1)
+  return { name, address: `#docs/${page.name}`, file: page.file, blocks, contents }
 }
 
 /** A page of the project's documentation, beside the list of all. */
@@ -63,7 +60,7 @@ export function Docs({ hash, children }: DocsProps) {
             <ul>
               {links!.split(/(?<=\)), /).map((text) => (
                 <li key={text}>
-                  <Inline file="README.md" text={text} current={`#docs/${shown.name}`} />
+                  <Inline file="docs/README.md" text={text} current={shown.address} />
                 </li>
               ))}
             </ul>

@@ -55,6 +55,7 @@ const span = new RegExp(
     /\\(?<escaped>[^\w\s])/,
     /(?<ticks>`+)(?<code>[^]+?)\k<ticks>/,
     /(?<bang>!?)\[(?<label>(?:`[^`]*`|[^\]`])+)\]\((?<to>(?:\([^)\s]*\)|[^)\s])+)\)/,
+    /<!--[^]*?-->/,
     /<(?<address>https?:[^>\s]+)>/,
     /\*\*(?<strong>[^]+?)\*\*/,
     /(?<![\w*])(?<mark>[*_])(?<em>[^\s*_][^]*?)\k<mark>(?!\w)/,
@@ -73,7 +74,7 @@ export function spansOf(markdown: string): Span[] {
     if (to !== undefined) return { kind: bang === '' ? 'link' : 'image', text: label!, to }
     if (address !== undefined) return { kind: 'link', text: address, to: address }
     if (strong !== undefined) return { kind: 'strong', text: strong }
-    return em === undefined ? { kind: 'text', text: escaped ?? text! } : { kind: 'em', text: em }
+    return em === undefined ? { kind: 'text', text: escaped ?? text ?? '' } : { kind: 'em', text: em }
   })
 }
 

@@ -4,6 +4,7 @@ const texts = import.meta.glob<string>(
     '../../LICENSE',
     '../../docs/**/*.md',
     '../../{bench,bench/statistics/coverage,engine,examples}/README.md',
+    '../../models/{threads/thread-pool,servers/organisation,rpc/retries,p2p/chord,p2p/bittorrent}/*.md',
   ],
   { query: '?raw', import: 'default' },
 )
@@ -11,14 +12,15 @@ const texts = import.meta.glob<string>(
 const pictures = import.meta.glob<string>(
   [
     '../../bench/**/*.svg',
-    '../../examples/output/*.svg',
+    '../../{docs/pictures,examples/output}/*.svg',
+    '../../results/published/{threads/thread-pool,servers/organisation,rpc/retries,p2p/chord,p2p/bittorrent}/charts/*.svg',
     '../../results/published/papers/*/charts/figure.svg',
     '../../results/published/protocols/multi-paxos/charts/figure.svg',
     '../../results/published/queueing/mmc/charts/wait.svg',
     '../../results/published/systems/campaign/charts/success.svg',
     '../../web/*.png',
   ],
-  { query: '?url', import: 'default', eager: true },
+  { query: '?url&no-inline', import: 'default', eager: true },
 )
 
 /** The keys of both tables are relative to this file. */
@@ -27,18 +29,22 @@ const fromRoot = (key: string): string => resolved('web/docs/pages.ts', key)
 /** The path from the project's root of what a file links to. */
 const resolved = (file: string, to: string): string => new URL(to, `file:///${file}`).pathname.slice(1)
 
-/** `charts` for docs/studies/charts.md, `engine/README` for engine/README.md. A reference page keeps its address in any folder. */
-const nameOf = (file: string): string =>
-  file.replace(/^docs\/(?:(?:studies|systems|code|engine)\/)?/, '').replace(/\.md$/, '')
+/** `studies/charts` for docs/studies/charts.md, `engine/README` for engine/README.md, and `index` for docs/README.md. */
+const nameOf = (file: string): string => file.replace(/^docs\/README/, 'index').replaceAll(/^docs\/|\.md$/g, '')
 
-const pages = new Map(
-  Object.entries(texts).map(([key, load]) => [nameOf(fromRoot(key)), { file: fromRoot(key), load }]),
-)
+const all = Object.entries(texts).map(([key, load]) => ({ name: nameOf(fromRoot(key)), file: fromRoot(key), load }))
 
-export const pageNames: readonly string[] = [...pages.keys()]
+/** A reference page also opens without its folder, as in links of version 1.2. A full name takes precedence. */
+const pages = new Map([
+  ...all.map((page) => [page.name.replace(/^(?:studies|systems|code|engine)\/(?!README)/, ''), page] as const),
+  ...all.map((page) => [page.name, page] as const),
+])
+
+export const pageNames: readonly string[] = all.map(({ name }) => name)
 
 /** A page of the documentation. */
 export interface Page {
+  readonly name: string
   /** Its path from the project's root. */
   readonly file: string
   readonly text: string
@@ -47,11 +53,11 @@ export interface Page {
 /** @returns undefined if there is none of this name */
 export async function loadPage(name: string): Promise<Page | undefined> {
   const page = pages.get(name)
-  return page && { file: page.file, text: await page.load() }
+  return page && { name: page.name, file: page.file, text: await page.load() }
 }
 
 /**
- * Where a link of a file leads in the explorer. That to a model's README leads to the model's own page.
+ * Where a link of a file leads in the explorer. A study file, or a README that it lacks, leads to the study's page.
  * @param studies the names of the bundled studies
  * @returns undefined for what the explorer does not have, such as source code
  */
@@ -59,8 +65,9 @@ export function addressOf(file: string, to: string, studies: ReadonlySet<string>
   if (/^https?:/.test(to)) return to
   const [path, section] = to.split('#')
   const target = resolved(file, path!).replace(/\/$/, '/README.md')
-  if (pages.has(nameOf(target))) return `#docs/${nameOf(target)}${section === undefined ? '' : `?${section}`}`
-  const [, model = ''] = /^models\/(.*)\/README\.md$/.exec(target) ?? []
+  if (pages.get(nameOf(target))?.file === target)
+    return `#docs/${nameOf(target)}${section === undefined ? '' : `?${section}`}`
+  const [, model = ''] = /^(?:models|experiments\/studies)\/(.*)(?:\/README\.md|\.yaml)$/.exec(target) ?? []
   return studies.has(model) ? `#${model}` : undefined
 }
 
