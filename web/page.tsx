@@ -58,13 +58,14 @@ function Page() {
   useArrival(page?.hash, main)
   const onModels = (): void => openPanel()
   const notFound = <NotFound {...{ hash, onModels }} />
+  const docs = <OpenDocs {...{ hash, onSearch: onModels }}>{notFound}</OpenDocs>
   return (
     <>
       <Header {...{ isHome, onModels }} isDocs={isDocs(hash)} onSkip={() => main.current!.focus()} />
       <main ref={main} id="main" class="wrap" tabIndex={-1}>
         <Files hash={hash} />
         {isHome && <Home onModels={openPanel} />}
-        {shows === 'other' && !isHome && (isDocs(hash) ? <OpenDocs hash={hash}>{notFound}</OpenDocs> : notFound)}
+        {shows === 'other' && !isHome && (isDocs(hash) ? docs : notFound)}
         {shows === 'drawing' && <OpenDraw key={page} hash={hash} />}
         {study && Subject && <Subject key={page} given={study} hash={hash} />}
       </main>

@@ -14,11 +14,12 @@ import { type Block, blocksOf, spansOf, tokensOf } from './markdown.ts'
 import { addressOf, loadPage, pictureOf } from './pages.ts'
 import './docs.css'
 
-interface DocsProps {
+export interface DocsProps {
   /** `#docs/name`, or `#docs/name?section`. */
   readonly hash: string
   /** What is shown if there is no such page. */
   readonly children: ComponentChildren
+  readonly onSearch: () => void
 }
 
 async function read(name: string) {
@@ -32,7 +33,7 @@ async function read(name: string) {
 }
 
 /** A page of the project's documentation, beside the list of all. */
-export function Docs({ hash, children }: DocsProps) {
+export function Docs({ hash, children, onSearch }: DocsProps) {
   const [name = '', section] = hash.slice('#docs/'.length).split('?')
   const shown = useAwaited(() => read(name).catch(() => 'failed' as const), [name])
   const root = useRef<HTMLDivElement>(null)
@@ -48,6 +49,9 @@ export function Docs({ hash, children }: DocsProps) {
   if (shown === 'failed') return <NotLoaded />
   return (
     <div class="docs" ref={root}>
+      <button type="button" class="button search" aria-haspopup="dialog" aria-keyshortcuts="/" onClick={onSearch}>
+        Search the documentation <kbd aria-hidden="true">/</kbd>
+      </button>
       <article>
         {shown.blocks.map((block, i) => (
           <Prose key={`${shown.name} ${i}`} file={shown.file} block={block} />

@@ -13,13 +13,19 @@ export interface Opening {
   readonly topic?: string
 }
 
-/** All bundled studies by topic and by search, over the page. The browser returns the focus when it closes. */
+/** The bundled studies by topic, and the search, over the page. The browser returns the focus when it closes. */
 export function ModelsPanel({ opening }: { readonly opening: Opening }) {
   const dialog = useRef<HTMLDialogElement>(null)
   const field = useRef<HTMLInputElement>(null)
   const [topic, setTopic] = useState(overview.topics[0]!.name)
   const [query, setQuery] = useState('')
   const loaded = useAwaited(() => import('./results.tsx').catch(() => 'failed' as const), [opening])
+  const isAsked = query.trim() !== ''
+  const manual = useAwaited(
+    async () => (isAsked ? import('./manual.ts').catch(() => 'failed' as const) : undefined),
+    [isAsked],
+  )
+  const hits = manual === 'failed' ? [] : manual?.searchManual(query)
   const choose = (name: string): void => {
     setTopic(name)
     setQuery('')
@@ -45,7 +51,7 @@ export function ModelsPanel({ opening }: { readonly opening: Opening }) {
     const at = stops.indexOf(event.target as HTMLElement)
     // A search field would take the first Escape to empty itself.
     if (event.key === 'Escape') close()
-    else if (event.key === 'Enter' && at === 0 && query.trim() !== '') stops[1]?.click()
+    else if (event.key === 'Enter' && at === 0 && isAsked) stops[1]?.click()
     else if (event.key === 'ArrowDown' && at >= 0) stops[at + 1]?.focus()
     else if (event.key === 'ArrowUp' && at > 0) stops[at - 1]!.focus()
     else return
@@ -59,16 +65,16 @@ export function ModelsPanel({ opening }: { readonly opening: Opening }) {
     setQuery(word)
     field.current!.focus()
   }
-  const results = typeof loaded === 'object' ? loaded.resultsFor(query, topic, ask) : undefined
+  const results = typeof loaded === 'object' ? loaded.resultsFor(query, topic, hits, ask) : undefined
   return (
-    <dialog ref={dialog} class="models-panel" aria-label="Models" {...{ onKeyDown, onClick }}>
+    <dialog ref={dialog} class="models-panel" aria-label="Search" {...{ onKeyDown, onClick }}>
       <div class="find">
-        <label for="find">Find a model, a part or an incident</label>
+        <label for="find">Search the models and the documentation</label>
         <input
           ref={field}
           id="find"
           type="search"
-          placeholder="load balancer, timeout, p99"
+          placeholder="load balancer, p99, how do I plot a CDF"
           autocomplete="off"
           spellcheck={false}
           maxLength={100}
@@ -89,7 +95,7 @@ export function ModelsPanel({ opening }: { readonly opening: Opening }) {
               <button
                 type="button"
                 class="topic"
-                aria-pressed={query.trim() === '' && name === topic}
+                aria-pressed={!isAsked && name === topic}
                 onClick={() => choose(name)}
               >
                 {name} <span class="count">{count}</span>
@@ -99,6 +105,7 @@ export function ModelsPanel({ opening }: { readonly opening: Opening }) {
         </ul>
         {/* The key lets each new list start at its top. */}
         <div class="entries" key={`${topic} ${query}`}>
+          {manual === 'failed' && <NotLoaded />}
           {loaded === 'failed' ? <NotLoaded /> : (results?.list ?? <p class="quiet">Loading …</p>)}
         </div>
       </div>

@@ -4,6 +4,7 @@
  * lists terms of the field that the studies' own words would miss or rank wrongly. A query matches as a phrase, or in
  * each of its words for half the score.
  * `models-panel.tsx` is the dialog. It loads `results.tsx`, and with it this file and the catalogue, when it opens.
+ * `manual.ts` searches the documentation, and is loaded at the first letter that is typed.
  * @module
  */
 import { suggest } from '../../models/framework/values/suggest.ts'
@@ -22,7 +23,10 @@ export interface Found {
 }
 
 /** Words of a question that say nothing about its subject. */
-const filler = new Set('a an and are do does for how i if in is my of on or the to vs what when why with'.split(' '))
+export const filler: ReadonlySet<string> = new Set(
+  `a an and are as at be by can did do does during for from get how i if in into is it its make me my not of on or should
+  that the there this to use vs want what when where which why with you your`.split(/\s+/),
+)
 
 /** A study with less than this share of the best score only mentions the subject. */
 const mentionShare = 0.28
@@ -80,19 +84,20 @@ export function nearestTerm(entries: readonly Entry[], query: string): string | 
 const joined = (text: string): string => text.toLowerCase().replaceAll(/[^\p{L}\d]/gu, '')
 
 /** The words of a text or a name, in lower case: `timeToLive` has three. */
-const wordsOf = (text: string): string[] =>
+export const wordsOf = (text: string): string[] =>
   text
     .replaceAll(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
     .toLowerCase()
     .match(/[\p{L}\d]+/gu) ?? []
 
 /** What the forms of a word share, in British and American spelling: `shard` for `shards` and `sharding`. */
-const stemOf = (word: string): string =>
+export const stemOf = (word: string): string =>
   word
     .replace(/(?<=.{3})iz/, 'is')
     .replace(/(?<=.{3})ie[sd]$/, 'y')
     .replace(/(?<=.{2}[^s])s$/, '')
-    .replace(/(?<=.{4})(?:ing|ed|er|e)$/, '')
+    .replace(/(?<=.{3})(?:ing|ed|er|e)$/, '')
+    .replace(/(?<=.{2})([glmnpt])\1$/, '$1')
 
 /** What a match is worth, by where it is. Each later place in the subject index is worth one less. */
 const worth = {

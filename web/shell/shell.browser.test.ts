@@ -87,6 +87,8 @@ it('skips the header without leaving the page, and reaches the documentation', a
   await page.keyboard.press('Tab')
   expect([await focused(page), new URL(page.url()).hash]).toEqual(['Search models', '#study=cut'])
   await page.getByRole('link', { name: 'How the numbers are made' }).click()
-  await page.getByRole('link', { name: 'Other percentiles' }).click()
-  await expect.poll(() => focused(page)).toBe('Percentiles')
+  const link = page.locator('article a[href^="#docs/studies/studies?"]').first()
+  const section = (await link.getAttribute('href'))!.split('?')[1]
+  await link.click()
+  await expect.poll(() => page.evaluate('document.activeElement.dataset.section')).toBe(section)
 })

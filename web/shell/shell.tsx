@@ -46,7 +46,7 @@ export function Header({ isHome, isDocs, onModels, onSkip }: HeaderProps) {
               <path d="M2 3.5 5 6.5 8 3.5" />
             </svg>
           </button>
-          <a href="#docs/explorer" aria-current={isDocs ? 'true' : undefined}>
+          <a href="#docs/index" aria-current={isDocs ? 'true' : undefined}>
             Documentation
           </a>
         </nav>
@@ -67,7 +67,7 @@ export function Footer() {
       <div class="wrap">
         <span>Meanwhile {overview.version}. Everything runs on your computer; nothing is sent anywhere.</span>
         <OpenFile />
-        <a href="#docs/explorer">Documentation</a>
+        <a href="#docs/index">Documentation</a>
         <a href="#docs/methodology">How the numbers are made</a>
         <a href="#docs/README">About the project</a>
         <a href="#docs/LICENSE">Licence</a>
