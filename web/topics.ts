@@ -3,6 +3,15 @@ export const incidentsTopic = 'Incidents'
 
 export const llmTopic = 'LLM services'
 
+/** The titles of the main models, by the name of the model and of its bundled study. */
+export const mainModels: ReadonlyMap<string, string> = new Map([
+  ['threads/thread-pool', 'Thread pool'],
+  ['servers/organisation', 'Server architectures'],
+  ['rpc/retries', 'RPC with retries'],
+  ['p2p/chord', 'Chord'],
+  ['p2p/bittorrent', 'BitTorrent'],
+])
+
 /** The topics of the bundled studies in the order in which they are listed, each with its areas or, in their order, its studies. */
 export const topics: Readonly<Record<string, readonly string[]>> = {
   [incidentsTopic]: ['systems'],

@@ -1,85 +1,32 @@
-interface MainModel {
-  /** Of the model and of its bundled study. */
-  readonly name: string
-  readonly title: string
-  /** How it works, after the first page of its `model.ts`. */
-  readonly lines: readonly [string, string, string, string, string]
+import pool from '../../results/published/threads/thread-pool/charts/throughput-by-crowding.svg?no-inline'
+import servers from '../../results/published/servers/organisation/charts/throughput.svg?no-inline'
+import retries from '../../results/published/rpc/retries/charts/executions.svg?no-inline'
+import chord from '../../results/published/p2p/chord/charts/path-length.svg?no-inline'
+import swarm from '../../results/published/p2p/bittorrent/charts/makespan.svg?no-inline'
+import { mainModels } from '../topics.ts'
+
+/** The picture of each model, and what it shows. */
+const cards: Readonly<Record<string, readonly [picture: string, caption: string]>> = {
+  'threads/thread-pool': [pool, 'More threads help until the cores are saturated.'],
+  'servers/organisation': [servers, 'Iterative, concurrent and event-driven servers get the same requests.'],
+  'rpc/retries': [retries, 'After a lost reply, a retry may execute the same call twice.'],
+  'p2p/chord': [chord, 'A lookup among N nodes takes about ½\u00A0log₂\u00A0N hops.'],
+  'p2p/bittorrent': [swarm, 'Peers upload the pieces that they have, so a swarm outruns a server.'],
 }
 
-const mainModels: readonly MainModel[] = [
-  {
-    name: 'threads/thread-pool',
-    title: 'Thread pool',
-    lines: [
-      'A request takes an idle thread, or a new one.',
-      'If it gets none, it waits in a queue or is rejected.',
-      'The thread computes on a core, then blocks on I/O.',
-      'While it blocks, another thread can use the core.',
-      'More threads help until the cores are saturated.',
-    ],
-  },
-  {
-    name: 'servers/organisation',
-    title: 'Server architectures',
-    lines: [
-      'A connection waits in the backlog until it is accepted.',
-      'An iterative server accepts one connection at a time.',
-      'A concurrent server gives each a thread or a process.',
-      'An event loop serves them all, but stalls when it blocks.',
-      'Every architecture gets the same requests and cores.',
-    ],
-  },
-  {
-    name: 'rpc/retries',
-    title: 'RPC with retries',
-    lines: [
-      'A client sends a request and starts a timer.',
-      'The network may lose the request or the reply.',
-      'After a time-out, the client backs off and sends it again.',
-      'So the server may execute the same call twice.',
-      'A table of calls lets it answer a duplicate with the stored reply.',
-    ],
-  },
-  {
-    name: 'p2p/chord',
-    title: 'Chord',
-    lines: [
-      'Nodes and keys have ids on one ring.',
-      'A key belongs to the first node at or after it.',
-      'A node’s fingers point 1,\u00A02,\u00A04,\u00A08,\u00A0… ids ahead.',
-      'Each hop takes the last finger before the key.',
-      'A lookup among N nodes takes about ½\u00A0log₂\u00A0N hops.',
-    ],
-  },
-  {
-    name: 'p2p/bittorrent',
-    title: 'BitTorrent',
-    lines: [
-      'A tracker gives each new peer random neighbours.',
-      'Peers download a file in pieces, and upload those they have.',
-      'A peer asks for the rarest piece first.',
-      'It uploads to the few neighbours that send it most.',
-      'It also unchokes a random one, to find better partners.',
-    ],
-  },
-]
-
-/** The five main models, each with how it works and a link to its page. */
+/** The five main models, each with a picture and a link to its page. */
 export function MainModels() {
   return (
     <section class="main-models" aria-labelledby="main-models">
       <h1 id="main-models">See how distributed systems work</h1>
       <ul>
-        {mainModels.map(({ name, title, lines }) => (
+        {[...mainModels].map(([name, title]) => (
           <li key={name} class="stage">
             <h2>
               <a href={`#${name}`}>{title}</a>
             </h2>
-            <ol>
-              {lines.map((line) => (
-                <li key={line}>{line}</li>
-              ))}
-            </ol>
+            <img src={cards[name]![0]} alt="" />
+            <p>{cards[name]![1]}</p>
           </li>
         ))}
       </ul>

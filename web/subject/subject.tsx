@@ -35,7 +35,7 @@ import { asWritten, oneSetting } from '../setting/contents.ts'
 import { useSetting } from '../setting/use-setting.ts'
 import { followInAddress } from '../address.ts'
 import { save } from '../save.ts'
-import { topicOf } from '../topics.ts'
+import { mainModels, topicOf } from '../topics.ts'
 import { firstPicture } from '../runs/first-picture.ts'
 import { contentOfVariant, studyOf } from '../runs/library.ts'
 import type { Variants } from '../sweep/whole-study.ts'
@@ -200,6 +200,7 @@ function OneDesign({ given, hash, variants, links }: DesignProps) {
         </header>
         {!lesson && <AllClients setting={setting} onChange={set} />}
         <Fields
+          model={given.model}
           parameters={model.parameters}
           fix={{ ...fixed, ...setting.derived, ...opened.fix, ...view.set }}
           first={mainParameters(charted, model)}
@@ -354,6 +355,7 @@ function SaveCurve({ setting, baseline, metric }: SaveCurveProps) {
  */
 function Heading({ content, name }: { readonly content: Content; readonly name: string | undefined }) {
   const { title, question, description, lesson } = content
+  const model = mainModels.get(content.model ?? '')
   const series = [overview.incidents, overview.llmLessons].find((all) => all.some((one) => one.name === name))
   const next = series?.[series.findIndex((one) => one.name === name) + 1]
   return (
@@ -362,6 +364,11 @@ function Heading({ content, name }: { readonly content: Content; readonly name: 
         <a href="#">{series === undefined ? 'Home' : topicOf(name!)}</a>
         <span aria-hidden="true">/</span>
         <span>{lesson?.name ?? (name === undefined ? 'Your study' : topicOf(name))}</span>
+        {model && (
+          <a class="manual" href={`#docs/models/${content.model}/README`}>
+            {model}: documentation
+          </a>
+        )}
         {next && (
           <a class="next" href={`#${next.name}`}>
             Next: {next.title}
@@ -369,6 +376,7 @@ function Heading({ content, name }: { readonly content: Content; readonly name: 
         )}
       </nav>
       <h1>
+        {model && !lesson && !title?.includes(model) && <small>{model} </small>}
         {lesson?.headline?.split(/(?<=\. )(?=[A-Z])/).map((sentence) => <span key={sentence}>{sentence}</span>) ??
           (title || 'Your study')}
       </h1>
