@@ -70,24 +70,6 @@ function textOf(block: Block): string {
 }
 
 const sections: Section[] = []
-for (const { name: page, text } of (await Promise.all(pageNames.map(loadPage))).map((one) => one!)) {
-  const blocks = blocksOf(page === 'LICENSE' ? `# ${text}` : text)
-  for (const block of blocks) {
-    if (block.kind === 'heading') {
-      const address = `#docs/${page}?${block.id}`
-      sections.push({
-        id: sections.length,
-        page,
-        address,
-        title: textOf(blocks[0]!),
-        heading: textOf(block),
-        text: '',
-        code: '',
-      })
-    } else sections.at(-1)![block.kind === 'code' ? 'code' : 'text'] += `${textOf(block)}\n`
-  }
-}
-
 const index = new MiniSearch<Section>({
   fields: ['title', 'heading', 'text', 'code'],
   tokenize: termsOf,
@@ -98,7 +80,21 @@ const index = new MiniSearch<Section>({
     bm25: { k: 1.2, b: 0.4, d: 0.3 },
   },
 })
-await index.addAllAsync(sections, { chunkSize: 100 })
+
+/** The search, once all pages are indexed. A top-level await would make the bundler split the first page into more files. */
+export const ready = Promise.all(pageNames.map(loadPage)).then(async (pages) => {
+  for (const { name: page, text } of pages.map((one) => one!)) {
+    const blocks = blocksOf(page === 'LICENSE' ? `# ${text}` : text)
+    const title = textOf(blocks[0]!)
+    for (const block of blocks)
+      if (block.kind === 'heading') {
+        const address = `#docs/${page}?${block.id}`
+        sections.push({ id: sections.length, page, address, title, heading: textOf(block), text: '', code: '' })
+      } else sections.at(-1)![block.kind === 'code' ? 'code' : 'text'] += `${textOf(block)}\n`
+  }
+  await index.addAllAsync(sections, { chunkSize: 100 })
+  return { searchManual }
+})
 
 /** The score of each section that has a term, a longer word that starts with it, or a synonym. An unknown term may be mistyped. */
 function scoresOf(term: string): Map<number, number> {
@@ -112,7 +108,7 @@ function scoresOf(term: string): Map<number, number> {
 }
 
 /** The ten sections that best answer a question, and at most two of a page. */
-export function searchManual(query: string): Hit[] {
+function searchManual(query: string): Hit[] {
   const terms = [...new Set(termsOf(query))]
   const scores = terms.map(scoresOf)
   const parts = [...terms, ...terms.slice(1).map((term, i) => `${terms[i]} ${term}`)].map((part) => ` ${part} `)

@@ -7,6 +7,8 @@ import './models-panel.css'
 
 const topics = [{ name: incidentsTopic, count: overview.incidents.length }, ...overview.topics]
 
+const loadManual = async () => (await import('./manual.ts')).ready
+
 /** What the panel was asked to show; each request is a new object. */
 export interface Opening {
   /** Without one, the panel is as it was left. */
@@ -21,10 +23,7 @@ export function ModelsPanel({ opening }: { readonly opening: Opening }) {
   const [query, setQuery] = useState('')
   const loaded = useAwaited(() => import('./results.tsx').catch(() => 'failed' as const), [opening])
   const isAsked = query.trim() !== ''
-  const manual = useAwaited(
-    async () => (isAsked ? import('./manual.ts').catch(() => 'failed' as const) : undefined),
-    [isAsked],
-  )
+  const manual = useAwaited(async () => (isAsked ? loadManual().catch(() => 'failed' as const) : undefined), [isAsked])
   const hits = manual === 'failed' ? [] : manual?.searchManual(query)
   const choose = (name: string): void => {
     setTopic(name)
