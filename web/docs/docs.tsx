@@ -2,7 +2,7 @@
  * The project's Markdown documentation, shown inside the explorer.
  * `open-docs.tsx` loads this file on demand. `pages.ts` fetches a page and maps its links to addresses of the explorer.
  * `markdown.ts` parses the subset of Markdown that the docs use: no block quotes and no HTML.
- * The table of contents is the table under "Documentation" in the README.
+ * The table of contents is the first table of docs/README.md: a topic and its links in each row.
  * @module
  */
 import { type ComponentChildren, h } from 'preact'
@@ -14,28 +14,26 @@ import { type Block, blocksOf, spansOf, tokensOf } from './markdown.ts'
 import { addressOf, loadPage, pictureOf } from './pages.ts'
 import './docs.css'
 
-interface DocsProps {
+export interface DocsProps {
   /** `#docs/name`, or `#docs/name?section`. */
   readonly hash: string
   /** What is shown if there is no such page. */
   readonly children: ComponentChildren
-}
-
-/** The README's table of the documentation: a topic and its links in each row. */
-function contentsIn(readme: string): readonly (readonly string[])[] {
-  const [table] = blocksOf(readme.split('\n## Documentation')[1] ?? '')
-  return table?.kind === 'table' ? table.rows.slice(1) : []
+  readonly onSearch: () => void
 }
 
 async function read(name: string) {
-  const [page, readme] = await Promise.all([loadPage(name), loadPage('README')])
+  const [page, index] = await Promise.all([loadPage(name), loadPage('index')])
   if (page === undefined) return 'missing'
   const blocks: Block[] = blocksOf(page.file === 'LICENSE' ? `# ${page.text}` : page.text)
-  return { name, file: page.file, blocks, contents: contentsIn(readme!.text) }
+  const contents = blocksOf(index!.text)
+    .find((block) => block.kind === 'table')!
+    .rows.slice(1)
+  return { name, address: `#docs/${page.name}`, file: page.file, blocks, contents }
 }
 
 /** A page of the project's documentation, beside the list of all. */
-export function Docs({ hash, children }: DocsProps) {
+export function Docs({ hash, children, onSearch }: DocsProps) {
   const [name = '', section] = hash.slice('#docs/'.length).split('?')
   const shown = useAwaited(() => read(name).catch(() => 'failed' as const), [name])
   const root = useRef<HTMLDivElement>(null)
@@ -51,6 +49,9 @@ export function Docs({ hash, children }: DocsProps) {
   if (shown === 'failed') return <NotLoaded />
   return (
     <div class="docs" ref={root}>
+      <button type="button" class="button search" aria-haspopup="dialog" aria-keyshortcuts="/" onClick={onSearch}>
+        Search the documentation <kbd aria-hidden="true">/</kbd>
+      </button>
       <article>
         {shown.blocks.map((block, i) => (
           <Prose key={`${shown.name} ${i}`} file={shown.file} block={block} />
@@ -63,7 +64,7 @@ export function Docs({ hash, children }: DocsProps) {
             <ul>
               {links!.split(/(?<=\)), /).map((text) => (
                 <li key={text}>
-                  <Inline file="README.md" text={text} current={`#docs/${shown.name}`} />
+                  <Inline file="docs/README.md" text={text} current={shown.address} />
                 </li>
               ))}
             </ul>
