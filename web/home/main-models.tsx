@@ -8,7 +8,7 @@ import { mainModels } from '../topics.ts'
 /** The picture of each model, and what it shows. */
 const cards: Readonly<Record<string, readonly [picture: string, caption: string]>> = {
   'threads/thread-pool': [pool, 'More threads help until the cores are saturated.'],
-  'servers/organisation': [servers, 'Iterative, concurrent and event-driven servers get the same requests.'],
+  'servers/organisation': [servers, 'An iterative server saturates long before a concurrent server.'],
   'rpc/retries': [retries, 'After a lost reply, a retry may execute the same call twice.'],
   'p2p/chord': [chord, 'A lookup among N nodes takes about ½\u00A0log₂\u00A0N hops.'],
   'p2p/bittorrent': [swarm, 'Peers upload the pieces that they have, so a swarm outruns a server.'],

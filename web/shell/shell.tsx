@@ -68,7 +68,7 @@ export function Footer() {
         <span>Meanwhile {overview.version}. Everything runs on your computer; nothing is sent anywhere.</span>
         <OpenFile />
         <a href="#docs/index">Documentation</a>
-        <a href="#docs/methodology">How the numbers are made</a>
+        <a href="#docs/studies/methodology">How the numbers are made</a>
         <a href="#docs/README">About the project</a>
         <a href="#docs/LICENSE">Licence</a>
       </div>

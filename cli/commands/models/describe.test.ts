@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { mainModels } from '../../terminal/main-models.ts'
 import { runHere } from '../../testing/run-here.ts'
-import { inGroups, parameterGroups } from './parameter-groups.ts'
+import { inGroups, parameterGroups } from '../../../models/framework/parameters/parameter-groups.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-describe-'))
 afterAll(() => rmSync(folder, { recursive: true }))

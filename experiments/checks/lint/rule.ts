@@ -1,4 +1,5 @@
 import type { PlainValue, StudyDescription } from '../../../analysis/record.ts'
+import { pointId } from '../../study/design/run-id.ts'
 import type { RunRow } from '../../../analysis/csv/run-row.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { resolvedPoint } from '../../../models/framework/model/resolve.ts'
@@ -45,14 +46,15 @@ export function runPath({ content }: Study, key: string): (string | number)[] {
   return content.run !== undefined && key in content.run ? ['run', key] : content.run === undefined ? [] : ['run']
 }
 
-/** Seconds that a run measures. */
-export function measuredTime({ description: { warmUp, horizon } }: Study): number {
+/** Seconds that a run measures at a design point. */
+export function measuredTime({ description }: Study, point: Readonly<Record<string, PlainValue>>): number {
+  const { warmUp, horizon } = description.windows?.[pointId(point, description.added)] ?? description
   return horizon - warmUp
 }
 
 /** Customers that a run measures at a design point, as far as the model or its parameters tell; undefined when they do not. */
 export function expectedCustomers(study: Study, point: Readonly<Record<string, PlainValue>>): number | undefined {
-  const window = measuredTime(study)
+  const window = measuredTime(study, point)
   const p = resolvedPoint(study.model, point)
   const { laws, theory } = study.model
   const rates = [...(laws?.flow ?? []).map(({ arrivals }) => arrivals(p)), theory?.['throughput']?.(p)]

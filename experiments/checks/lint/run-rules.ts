@@ -101,7 +101,8 @@ export const runRules: readonly LintRule[] = [
       const short = counted.filter(({ count }) => count < fewestCustomers)
       if (short.length === 0) return
       const least = short.reduce((a, b) => (b.count < a.count ? b : a))
-      const window = Number.isFinite(measuredTime(study)) ? ` in ${time(measuredTime(study))}` : ''
+      const measured = measuredTime(study, least.point)
+      const window = Number.isFinite(measured) ? ` in ${time(measured)}` : ''
       const text = `A run measures about ${Math.round(least.count)} customers${window} at ${pointText(study, least.point)}; lengthen it to measure at least ${fewestCustomers}.`
       report(runPath(study, 'horizon'), text)
     },

@@ -27,7 +27,8 @@ it('run.atLeast shortens only the runs that may be short, in a sweep and in a si
   const study = await read(atLeast)
   const { specs } = planOf(study)
   expect(specs[0]).toMatchObject({ warmUp: 50, horizon: 1050 })
-  expect(specs.at(-1)!.horizon).toBeGreaterThan(5000)
+  const usual = planOf(await read('')).specs.at(-1)!
+  expect(specs.at(-1)).toMatchObject({ warmUp: usual.warmUp, horizon: usual.horizon })
   expect(settingOfStudy(study, { parameters: { arrivalRate: '0.5' } }).description.horizon).toBe(1050)
   expect(planOf(await read(`${atLeast}, horizon: 300s`)).specs.at(-1)).toMatchObject({ warmUp: 50, horizon: 300 })
   await expect(read(`${atLeast}, horizon: 40s`)).rejects.toThrow('The warm-up is set by run.atLeast')

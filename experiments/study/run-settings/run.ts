@@ -52,7 +52,8 @@ export function readRun(
   const problem = windowProblem(given?.rule === 'mser-5' ? 0 : warmUp, horizon)
   if (problem !== undefined) {
     const origin = run.atLeast === undefined ? "the model's default" : 'set by run.atLeast'
-    const advice = given ? '' : ` The warm-up is ${origin}; "warmUp" under "run" changes it.`
+    const ofHorizon = run.horizon === undefined ? ` The horizon is ${origin}; "horizon" under "run" changes it.` : ''
+    const advice = given ? ofHorizon : ` The warm-up is ${origin}; "warmUp" under "run" changes it.`
     throw place.at(run.horizon === undefined ? 'warmUp' : 'horizon').error(problem + advice)
   }
   // The number of the model may be odd, which would leave one run without its twin.
@@ -98,7 +99,7 @@ export function withShortestRun(place: Place, { atLeast, terminating }: Run, mod
   const horizon = read(given.at('horizon'), parseTime)
   if (horizon <= warmUp || horizon === Infinity)
     throw given.at('horizon').wrong('expected a finite time after the warm-up')
-  return { ...model, run: { ...model.run, warmUp, horizon } }
+  return { ...model, declaredHorizon: model.run.horizon, run: { ...model.run, warmUp, horizon } }
 }
 
 function readWarmUp(place: Place, given: Run['warmUp']): WarmUpRule | undefined {

@@ -121,6 +121,8 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
   readonly added?: AddedParameters<P>
   /** @internal The parameters and metrics that came after its first release. A study that has such a name of its own keeps it. */
   readonly newer?: readonly string[]
+  /** @internal The horizon that it declares, if a study has replaced `run`, s. Runs may still grow to a multiple of it. */
+  readonly declaredHorizon?: number
   /**
    * The names that other models have for some of its parameters and metrics: `{ callRate: 'arrivalRate' }`. Either name sets
    * a parameter. A metric is declared under both. Descriptions show the common name.

@@ -54,7 +54,8 @@ export function defaultWindows(model: Model, points: readonly Readonly<Record<st
     let need = rate === undefined ? needOf(laws, resolved) : needOfRun(laws, resolved)
     if (need === undefined || !isShort(need, declared)) return declared
     const now = customers(laws.queues?.(resolved) ?? [])
-    const scaled = (mostTimes * run.horizon) / (usual > 0 && now > 0 ? now / usual : 1)
+    const scaled =
+      (mostTimes * Math.max(run.horizon, model.declaredHorizon ?? 0)) / (usual > 0 && now > 0 ? now / usual : 1)
     const most = Math.max(scaled, rate ? mostJobs / rate : 0)
     // If even the longest allowed run is far too short for a slow time scale, give that up and cover only the job times
     // that fit.

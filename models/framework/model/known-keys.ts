@@ -13,6 +13,7 @@ export const ofModel: OptionNames<Model> = {
   parameters: true,
   added: true,
   newer: true,
+  declaredHorizon: true,
   commonNames: true,
   metrics: true,
   seenByClients: true,

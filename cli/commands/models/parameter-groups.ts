@@ -1,1 +1,0 @@
-export { inGroups, parameterGroups } from '../../../models/framework/parameters/parameter-groups.ts'
