@@ -41,6 +41,6 @@ function aroundPart({ page, line, partOf }: Sample, ofPage: readonly Sample[]): 
   if (partOf !== undefined) return parse(readFileSync(findStudy(partOf).file, 'utf8')) as Content
   const before = ofPage.findLast((other) => other.line < line && other.language === 'yaml' && isWhole(other))
   if (before !== undefined) return parse(before.text) as Content
-  const [, model] = /^models\/(.*)\/README\.md$/.exec(page) ?? []
+  const [, model] = /^models\/(.*)\/[^/]+\.md$/.exec(page) ?? []
   return { model, title: 'A sample' }
 }

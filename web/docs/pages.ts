@@ -5,6 +5,7 @@ const texts = import.meta.glob<string>(
     '../../docs/**/*.md',
     '../../{bench,bench/statistics/coverage,engine,examples}/README.md',
     '../../models/{threads/thread-pool,servers/organisation,rpc/retries,p2p/chord,p2p/bittorrent}/*.md',
+    '../../models/{parts/*,framework/parameters/faults}/README.md',
   ],
   { query: '?raw', import: 'default' },
 )
@@ -50,9 +51,12 @@ export interface Page {
   readonly text: string
 }
 
+/** The steps of the guide had other numbers in version 1.2. */
+const unnumbered = (name: string): string => name.replace(/^guide\/\d-/, 'guide/')
+
 /** @returns undefined if there is none of this name */
 export async function loadPage(name: string): Promise<Page | undefined> {
-  const page = pages.get(name)
+  const page = pages.get(name) ?? all.find((one) => unnumbered(one.name) === unnumbered(name))
   return page && { name: page.name, file: page.file, text: await page.load() }
 }
 

@@ -20,7 +20,7 @@ export type Placement =
 /** A button of the palette. */
 export interface Item {
   readonly label: string
-  /** Of the new part. */
+  /** The name of the new part. */
   readonly name: string
   readonly kind: string
   readonly place: Placement

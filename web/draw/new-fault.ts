@@ -59,7 +59,7 @@ export function newFault(
   // Faults last about a tenth of the measured time, and start at about 20, 40, 60 and 80 % of it in turn.
   const start = warmUp + tenth * (2 + 2 * (faultsIn(read.content).length % 4))
   const at = toDigits(Math.min(start, horizon - tenth), 3)
-  // Of a part with several copies, only one crashes or is cut off.
+  // If a part has several copies, only one copy crashes or is cut off.
   const part = (kind === 'crash' || kind === 'partition') && copiesOf(read, target) > 1 ? `${target}.1` : target
   return { kind, part, ...offered[kind], at: `${at}s`, for: `${tenth}s` }
 }

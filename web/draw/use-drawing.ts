@@ -79,7 +79,7 @@ export function keepDrawing(text: string): void {
 /** The text of a study file that is being written, with its undo history. */
 export interface Sheet {
   readonly text: string
-  /** Of the last text that was YAML. */
+  /** What was read from the last text that was valid YAML. */
   readonly read: Read
   /** Whether that is the present one. */
   readonly isRead: boolean

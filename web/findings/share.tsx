@@ -12,7 +12,7 @@ import { needsNode } from '../runs/node-worker.ts'
 
 interface ShareProps {
   readonly setting: Setting
-  /** Of all its runs. */
+  /** The results of all its runs. */
   readonly results: Results | undefined
   /** The part of the address that brings the page back. */
   readonly link: string

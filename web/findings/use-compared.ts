@@ -10,11 +10,11 @@ import { useAwaited } from '../use-awaited.ts'
 
 /** The runs of a setting, and of the one that it is compared with. */
 export interface Compared extends Explored {
-  /** Of all runs of the present setting. */
+  /** The results of all runs of the present setting. */
   readonly results: Results | undefined
   /** Present only when both settings have all their runs: before that there is no difference to show. */
   readonly comparison: { readonly baseline: Baseline; readonly kept: Results } | undefined
-  /** Of the present setting of a system, also while the runs are those of an earlier one. */
+  /** The formulas of the present setting of a system, even while the runs belong to an earlier setting. */
   readonly formulas: Formulas | undefined
 }
 

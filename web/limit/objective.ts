@@ -157,7 +157,7 @@ const latencies = ['p99TimeInSystem', 'p99Response', 'p99Time', 'p99Latency', 'p
 const meanLatencies = ['meanTimeInSystem', 'meanResponse', 'responseTime', 'latency', 'meanWait']
 const serviceTimes = /^(\w+\.work|work|service|\w+Service|serviceTime|task|taskTime|leafTime|processing|cpu|blocking)$/
 
-/** Only of a model that declares its service times and its latency under the usual names. */
+/** Applies only to a model that declares its service times and its latency under the usual names. */
 function ofModel({ model, points }: Study): Condition[] {
   const p: Values = resolvedPoint(model, points[0]!)
   const laws = Object.entries(model.parameters).filter(

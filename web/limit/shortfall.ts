@@ -44,7 +44,7 @@ export const shortfallOf = (
 /** A drawing with further parts, as a remedy. */
 export interface Redrawing {
   readonly words: string
-  /** Of its study file. */
+  /** The text of its study file. */
   readonly text: string
   readonly content: Content
 }

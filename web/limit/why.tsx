@@ -20,7 +20,7 @@ import './why.css'
 
 interface WhyProps {
   readonly setting: Setting
-  /** Of all runs of this setting; undefined while they are under way. */
+  /** The results of all runs of this setting; undefined while they are under way. */
   readonly results: Results | undefined
   readonly search: LimitSearch
   readonly onSet: (names: string[], value: PlainValue) => void

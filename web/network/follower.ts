@@ -40,7 +40,7 @@ export class NetworkFollower {
   private asked: View | undefined
   /** The view of the last snapshot, as text, and when that came, ms. */
   private shown = { view: '', at: -Infinity }
-  /** Those that wait for their turn, so that no key press is lost. */
+  /** The moves that wait for their turn, so that no key press is lost. */
   private moves: Move[] = []
   private hasChosen = false
 

@@ -88,7 +88,7 @@ export function Network({ setting, clock }: NetworkProps) {
   )
 }
 
-/** Of which time a snapshot is, and what it leaves out. */
+/** Says when a snapshot was taken, and what it leaves out. */
 function trafficText({ time, since, counts, hosts }: Snapshot, { roles }: NetworkMap): string {
   const all = roles.reduce((sum, { count }) => sum + count, 0)
   const isMeasured = time - since > 1e-9

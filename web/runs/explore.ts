@@ -8,7 +8,7 @@ import type { Report } from '../../experiments/explorer/run-task.ts'
 
 /** How far a study has come. */
 export interface Progress {
-  /** Of the runs that have finished. */
+  /** The results of the runs that have finished. */
   readonly results: Results
   readonly done: number
   readonly total: number

@@ -25,7 +25,7 @@ export type Hit = Section & { readonly snippet: readonly string[] }
 /** Words that readers use for one another. */
 const thesaurus = [
   'chart plot graph figure',
-  'parameter factor setting',
+  'parameter factor',
   'export save write',
   'load read import',
   'crash fail kill',
@@ -38,14 +38,17 @@ const thesaurus = [
 function weightOf(page: string): number {
   if (/^(?:api\/|decisions\/|CHANGELOG|corrections|LICENSE|index)/.test(page)) return 0.25
   if (/^guide\/|^README/.test(page)) return 1.3
-  return /^bench\/|^CONTRIBUTING|^architecture|^accuracy|products$|conformance$|reference$|validation$/.test(page)
+  return /^bench\/|^models\/parts|^CONTRIBUTING|^architecture|^accuracy|products$|conformance$|reference$|validation$/.test(
+    page,
+  )
     ? 0.5
     : 1
 }
 
 const stems = new Map<string, string>()
 const stem = (word: string): string => stems.get(word) ?? stems.set(word, stemOf(word)).get(word)!
-const isMeaningful = (word: string): boolean => word.length > 1 && !filler.has(word)
+/** `where` is a key of studies, charts and faults. */
+const isMeaningful = (word: string): boolean => word.length > 1 && (word === 'where' || !filler.has(word))
 
 /** `warm-up` and `warmUp` give their two words, and `warmup` as well. */
 const termsOf = (text: string): string[] =>

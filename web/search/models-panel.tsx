@@ -3,6 +3,7 @@ import overview from 'virtual:overview'
 import { NotLoaded } from '../not-loaded.tsx'
 import { useAwaited } from '../use-awaited.ts'
 import { incidentsTopic } from '../topics.ts'
+import { isDocs } from '../docs/open-docs.tsx'
 import './models-panel.css'
 
 const topics = [{ name: incidentsTopic, count: overview.incidents.length }, ...overview.topics]
@@ -50,7 +51,8 @@ export function ModelsPanel({ opening }: { readonly opening: Opening }) {
     const at = stops.indexOf(event.target as HTMLElement)
     // A search field would take the first Escape to empty itself.
     if (event.key === 'Escape') close()
-    else if (event.key === 'Enter' && at === 0 && isAsked) stops[1]?.click()
+    else if (event.key === 'Enter' && at === 0 && isAsked && (hits !== undefined || !isDocs(location.hash)))
+      stops[1]?.click()
     else if (event.key === 'ArrowDown' && at >= 0) stops[at + 1]?.focus()
     else if (event.key === 'ArrowUp' && at > 0) stops[at - 1]!.focus()
     else return

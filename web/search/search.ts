@@ -16,7 +16,7 @@ import { subjectIndex } from './subject-index.ts'
 export interface Found {
   /** The studies that are about what was asked for, the best first. */
   readonly best: readonly Entry[]
-  /** Those that only use or mention it. */
+  /** The studies that only use or mention it. */
   readonly others: readonly Entry[]
   /** Our name for another product's word, as a sentence; or empty. */
   readonly hint: string

@@ -9,7 +9,7 @@ import { addressOfFile } from './address-of-file.ts'
 
 export type Opened = { readonly address: string; readonly imported?: ImportResult } | { readonly problem: string }
 
-/** Of all files together, unpacked: their text is held in memory. */
+/** The limit for all files together, unpacked: their text is held in memory. */
 const mostBytes = 200e6
 
 async function unpacked(file: File): Promise<ReadableStreamDefaultReader<Uint8Array>> {

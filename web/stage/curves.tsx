@@ -13,10 +13,10 @@ import './curves.css'
 interface CurvesProps {
   readonly shown: Shown
   readonly metrics: readonly string[]
-  /** Of the first metric. */
+  /** The outcome of the first metric. */
   readonly outcome?: Outcome
   readonly clock: Clock
-  /** Of a single plot on a wide screen, px. */
+  /** The height of a single plot on a wide screen, px. */
   readonly height: number
   readonly remark: string
 }

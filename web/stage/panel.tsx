@@ -17,7 +17,7 @@ interface PanelProps {
   readonly outcome: Outcome | undefined
   readonly clock: Clock
   readonly width: number
-  /** Of the plot alone, px. */
+  /** The height of the plot alone, px. */
   readonly height: number
   /** The first names the disturbances, the last has the axis of time. */
   readonly isFirst: boolean
@@ -186,7 +186,7 @@ type Curve = readonly Point[][]
 
 interface NotesProps {
   readonly outcome: Outcome | undefined
-  /** Of the dashed curve. */
+  /** The label of the dashed curve. */
   readonly label: string | undefined
   readonly plot: Box
   readonly x: Scales['x']

@@ -34,7 +34,7 @@ import './happened.css'
 
 /** What a stage shows of the present setting. */
 export interface OnStage {
-  /** That of the setting. */
+  /** The key of the setting. */
   readonly key: string
   /** The metric of the first curve. */
   readonly metric: string

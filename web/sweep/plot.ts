@@ -15,9 +15,9 @@ import type { Findings } from '../../experiments/run/sweep/findings.ts'
 /** A value with its interval, in base units. Its y is Infinity where it grows without bound. */
 export interface Dot extends Pick<ChartPoint, 'y' | 'low' | 'high' | 'hasInterval' | 'segment' | 'x2'> {
   readonly x: PlainValue
-  /** Of a box plot: y is then the median, and low and high are the quartiles. */
+  /** In a box plot: y is then the median, and low and high are the quartiles. */
   readonly box?: ChartBox
-  /** Of a latency: the shares of the requests that failed and that got a wrong answer, where they matter. */
+  /** For a latency: the shares of the requests that failed and that got a wrong answer, where they matter. */
   readonly failed?: number
   readonly wrong?: number
 }

@@ -13,7 +13,7 @@ import { asSwept, readWhole } from './whole-study.ts'
 export interface Swept {
   readonly content: Content
   readonly study: Study
-  /** Of a study with variants: the level of the one on the page. */
+  /** For a study with variants: the variant on the page. */
   readonly variant?: PlainValue
   readonly findings: Findings
 }

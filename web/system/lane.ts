@@ -3,7 +3,7 @@ import { lengthOf, type Point, pointAt } from './paths.ts'
 /** Rates of what moves in a lane, 1/s: first attempts or answers in time, repeated attempts, failures or late answers. */
 export type Mix = readonly [plain: number, repeated: number, lost: number]
 
-/** Of all dots, px/s. */
+/** The speed of all dots, px/s. */
 const speed = 70
 /** Pixels from one dot to the next on the busiest wire: they just do not touch. */
 const closest = 7.5

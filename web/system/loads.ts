@@ -116,11 +116,11 @@ export interface Load {
 }
 
 export interface PartLoad extends Load {
-  /** Those that exist, zone by zone. */
+  /** The copies that exist, zone by zone. */
   readonly copies: readonly (Load & { readonly number: number; readonly zone: string })[]
   /** See `Recording.levels`. */
   readonly level: number
-  /** Of agents: those in progress, and those that have ended so far. */
+  /** For agents: the tasks in progress, and the tasks that have ended so far. */
   readonly tasks: Readonly<Record<keyof TaskRecording, number>> | undefined
 }
 
@@ -167,7 +167,7 @@ export function loadsAt(recording: Recording, time: Time, boxes: readonly Box[],
     }))
     const sum = (key: Exclude<keyof Load, 'isDown'> | 'present', some = all): number =>
       some.reduce((total, copy) => total + copy[key], 0)
-    // Of copies that come and go, as many as there are on average: those that are there longest.
+    // If copies come and go, show their average number, and choose the copies that live longest.
     const copies = all
       .toSorted((a, b) => b.present - a.present)
       .slice(0, Math.round(sum('present')))

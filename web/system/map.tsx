@@ -24,7 +24,7 @@ interface MapProps {
   readonly loads: Loads | undefined
   /** See `busiestOf`. */
   readonly busiest: number
-  /** Of the stage, px. */
+  /** The width of the stage, px. */
   readonly width: number
   readonly isList: boolean
   /** Draws a part in full. */

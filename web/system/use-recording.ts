@@ -10,7 +10,7 @@ import type { Setting } from '../setting/setting.ts'
  * that of an earlier setting.
  */
 export interface Recorded {
-  /** Of a whole run. */
+  /** The recording of a whole run. */
   readonly recording: Recording | undefined
   /** Whether it belongs to an earlier setting. */
   readonly isOld: boolean

@@ -128,7 +128,7 @@ function draw(
     const place = point(x, y)
     places.set(node, place)
     pen.fillStyle = colours[colourOf(shown.states, state)]
-    // Those in the last of three states are the background of the others.
+    // Nodes in the last of three states are drawn as the background.
     pen.globalAlpha = state < 2 ? 1 : 0.45
     // One in a hundred would not be found among the others.
     const dot = inState[state]! < count / 100 ? Math.max(2.5, radius) : radius

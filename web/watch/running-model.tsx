@@ -175,7 +175,7 @@ function Readings({ run, clock, metrics, shown, isOld, onChoose }: ReadingsProps
 
 interface LiveViewProps {
   readonly setting: Setting
-  /** Of this setting; undefined until it is there. */
+  /** The history of this setting; undefined until it is there. */
   readonly history: History | undefined
   readonly clock: Clock
   /** Is told whether the model has a view at all. */

@@ -255,7 +255,7 @@ const most = 12
 interface ProcessesProps {
   readonly frame: Frame
   readonly window: TimeWindow
-  /** Of which more is known; empty for none. */
+  /** The process whose details are shown; empty for none. */
   readonly asked: string
   readonly onAsk: (name: string) => void
 }

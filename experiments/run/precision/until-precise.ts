@@ -12,8 +12,8 @@ export const increment = 5
 /**
  * Replications until every named metric is precise enough, or there are as many as are allowed: after the fewest, and
  * after every five more, each design point is looked at by itself. To stop as soon as an interval happens to be narrow
- * makes intervals cover a little less than they say: 89.4 % instead of 90 % at a target of 10 %, 87.4 % at 20 %, in the
- * skewed case of docs/studies/methodology.md. The looks are few and begin late to keep it little. A share that no run has seen is
+ * makes intervals cover a little less than they say; `npm run bench -- coverage` measures by how much. The looks are few
+ * and begin late to keep the loss small. A share that no run has seen is
  * precise when the bound that is known of it is.
  * @param notesNow what the search for the warm-up found out, known when the first replications are
  * @source Law, Simulation Modeling and Analysis, section 9.4.1 (sequential procedure, at least 10 replications).

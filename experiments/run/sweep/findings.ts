@@ -30,7 +30,7 @@ export interface Findings {
   readonly theory: readonly TheoryRow[]
   /** Metrics over time; absent where the study does not ask for them, and while its runs are being done. */
   readonly series?: readonly SeriesRow[]
-  /** Only of results that were read from their tables, without runs: see `distributionsOf`. */
+  /** Present only in results that were read from their tables, without runs: see `distributionsOf`. */
   readonly distributions?: readonly DistributionRow[]
 }
 

@@ -108,10 +108,12 @@ function valueOf(name: string, quantile: number | undefined, given: Given[string
   )
 }
 
-const talliesBehind = new WeakMap<Given, ReadonlyMap<string, Tally>>()
+/** Only their counts: a tally may refer to its run, which would then stay in memory until a full garbage collection. */
+const talliesBehind = new WeakMap<Given, ReadonlyMap<string, Pick<Tally, 'count'>>>()
 
 /** The tally that `build` has returned for a metric, if it has. */
-export const tallyOf = (given: Given, name: string): Tally | undefined => talliesBehind.get(given)?.get(name)
+export const tallyOf = (given: Given, name: string): Pick<Tally, 'count'> | undefined =>
+  talliesBehind.get(given)?.get(name)
 
 /**
  * The responses that some statistics stand for. What is none of them is left for `checkResponses` to refuse.
@@ -122,7 +124,7 @@ export function responsesOf(
   metrics: Metrics,
   remarks: Remark[] = [],
 ): Given {
-  const tallies = new Map<string, Tally>()
+  const tallies = new Map<string, Pick<Tally, 'count'>>()
   const read = (name: string, one: Observed): Given[string] => {
     const soFar = typeof one === 'object' && one !== null && 'moreThan' in one ? one.moreThan : undefined
     if ((one === Infinity || soFar !== undefined) && metrics[declaredName(name)]?.unit === 's') {
@@ -131,7 +133,7 @@ export function responsesOf(
       remarks.push({ kind: 'unrecovered', subject: name, text, ...(onRequest && { onRequest }) })
       return soFar
     }
-    if (one instanceof Tally) tallies.set(name, one)
+    if (one instanceof Tally) tallies.set(name, { count: one.count })
     if (typeof one !== 'object' || one === null || one instanceof Quantiles) return one
     return 'mean' in one ? one.mean : 'rate' in one ? one.rate : (one as never)
   }

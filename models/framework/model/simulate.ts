@@ -60,7 +60,7 @@ export interface RunResult {
   readonly courses?: Readonly<Record<string, Course>>
   /** Present beside `courses` if the model is known to follow none. */
   readonly isSteady?: true
-  /** Only of a run that was asked for a series, which has null for every response: each metric in each interval. */
+  /** Present only in a run that was asked for a series, which has null for every response: each metric in each interval. */
   readonly series?: Readonly<Record<string, readonly (number | null)[]>>
 }
 
