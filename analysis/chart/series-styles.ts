@@ -21,7 +21,7 @@ export const levelName = (chart: ChartSpec, factor: string, level: PlainValue): 
 export const styledFactors = (chart: ChartSpec): readonly string[] =>
   chart.kind === 'bar' && chart.by === undefined && yNames(chart).length === 1 ? [chart.x] : byFactors(chart)
 
-/** Of two entries with one key, the later counts. */
+/** If two entries have the same key, the later entry wins. */
 const merged = <T extends object>(all: readonly T[]): T => Object.fromEntries(all.flatMap(Object.entries)) as T
 
 /** The charts of a figure, each with the styles of those that have the same series. Its own come first. */
@@ -137,7 +137,7 @@ function numbered(
 
 /**
  * The series that must differ: those of each chart, the longest list first; then those of each figure and all levels in
- * the study, as far as there are colours for them.
+ * the study, as far as there are colours for them (seven).
  * @param factors Those that tell the series apart; none for metrics.
  */
 function shownTogether(study: StudyDescription, factors: readonly string[]): string[][] {

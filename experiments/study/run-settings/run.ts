@@ -64,7 +64,7 @@ export function readRun(
     ...(memory !== undefined && { memory: read(place.at('limits', 'memory'), parseHeap) }),
   }
   if (run.series !== undefined && horizon === Infinity) {
-    const message = 'run.series needs runs with a horizon; these have none. Give a "horizon" under "run"'
+    const message = 'run.series needs runs with a horizon, and these runs have no horizon. Give a "horizon" under "run"'
     throw place.at('series').error(message)
   }
   return {
@@ -173,7 +173,7 @@ function readReduction(
   if (control === undefined) return {}
   const declared = model.controls ?? []
   const names = [control].flat()
-  // Those of a system depend on its design points: see controls.ts.
+  // The controls of a system depend on its design points: see controls.ts.
   if (hasFormulas(model)) return { control: names }
   if (control === 'auto' && !declared.includes(control)) {
     if (declared.length > 0) return { control: declared.slice(0, mostControls(min)) }

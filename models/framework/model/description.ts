@@ -16,7 +16,7 @@ export type StepOf =
       readonly times?: number | string
       /** Whether the repeats are made at once. */
       readonly parallel?: boolean
-      /** Of a group under `calls`: whether at most one of its steps is made, each with its `share`. */
+      /** For a group under `calls`: whether at most one of its steps is made, each with its `share`. */
       readonly exclusive?: boolean
       /** Whether the caller goes on without waiting for the step. */
       readonly async?: boolean
@@ -24,7 +24,7 @@ export type StepOf =
       readonly optional?: boolean
       /** Time-out of each repeat, with all its retries: seconds, or text with a unit. */
       readonly timeout?: number | string
-      /** Size of each request: bytes, or text with a unit or a distribution. Default: that of the caller's own request. */
+      /** Size of each request: bytes, or text with a unit or a distribution. Default: the size of the caller's own request. */
       readonly size?: number | string
       /** Only requests of this class take the step. */
       readonly class?: string

@@ -194,7 +194,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   private since: number
   /** The hosts whose messages are offered to the links by `offerEarly`, and so not when they are sent. */
   private readonly earlySenders = new Set<number>()
-  /** Of the message that is passing the fault layer. */
+  /** The callback of the message that is passing the fault layer. */
   private onSent: (() => void) | undefined = undefined
   private withdrawal: Withdrawal | undefined = undefined
 
@@ -600,7 +600,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     if (ofLevel) remarks.push({ kind: 'law', subject: 'network.level', text: ofLevel })
     if (this.hasEscapees) {
       const text =
-        'The model has first read network.machines while messages were waiting at an uplink, and a crash does not discard those. Read it in build.'
+        'The model has first read network.machines while messages were waiting at an uplink, and a crash does not discard those messages. Read it in build.'
       remarks.push({ kind: 'law', subject: 'network.machines', text })
     }
     if (this.usesTcp && s.loss > 0) {

@@ -24,7 +24,7 @@ export interface ArrivingJob {
 export interface AdmittingServer {
   /** The jobs that it has admitted and that have not left. */
   readonly inside: number
-  /** Those of them that wait in its queue. */
+  /** The admitted jobs that wait in its queue. */
   readonly waiting: number
   /** How many it serves at once; Infinity without a limit. */
   readonly servers: number
@@ -77,7 +77,7 @@ export type ChosenAdmission = 'all' | Policy<AdmissionPolicy, object>
 
 export const admissionParameter: Parameter<ChosenAdmission> = policy(
   admission,
-  'Admission control: all jobs that fit are admitted, or a policy of your own rejects some, on arrival or after their wait.',
+  'Admission control: admit every job that fits, or let your own policy reject jobs on arrival or after their wait.',
 )
 
 /**
