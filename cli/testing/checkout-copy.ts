@@ -15,6 +15,7 @@ const kept = [
   'p2p/chord',
   'p2p/bittorrent',
   'protocols/chord',
+  'protocols/raft',
 ]
 
 /**

@@ -91,7 +91,7 @@ describe("a user's own law", () => {
       expect(() => {
         layer.install([{ kind: 'churn', hosts: 'all', ...times }])
         sim.run(2)
-      }).toThrow('The law "nonsense" gives NaN s as a fault duration: expected a number >= 0.')
+      }).toThrow('The distribution "nonsense" gives NaN s as a fault duration: expected a number >= 0.')
     }
   })
 })

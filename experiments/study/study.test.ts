@@ -55,7 +55,7 @@ describe('a bad study', () => {
     [`${head}run: 5\n`, '3:6: run is 5; expected a map with horizon, replications, ...'],
     [
       `${head}run: { horizont: 5 }\n`,
-      '3:8: unknown key "horizont" in "run". Did you mean "horizon"? Keys: warmUp, horizon, terminating, replications, seed, confidence, intervals, pairs, control, limits, series, budget',
+      '3:8: unknown key "horizont" in "run". Did you mean "horizon"? Keys: warmUp, horizon, atLeast, terminating, replications, seed, confidence, intervals, pairs, control, limits, series, budget',
     ],
     [`${head}lesson: { story: a }\n`, '3:9: "lesson.try" is missing; expected a sentence'],
     [

@@ -446,7 +446,7 @@ describe('a name that Node gains', () => {
     (name) => {
       class Peer extends Node {}
       Reflect.set(Peer.prototype, name, () => {})
-      expect(() => run({ peers: 1 }, (network) => nodes(network, 'peers', Peer))).toThrow('hides that of Node')
+      expect(() => run({ peers: 1 }, (network) => nodes(network, 'peers', Peer))).toThrow('hides the member of Node')
     },
   )
 })
