@@ -83,7 +83,7 @@ const studies = new Set(entries.map(({ name }) => name))
  */
 function Inline({ file, text, current }: { readonly file: string; readonly text: string; readonly current?: string }) {
   const spans = spansOf(text).map((span) => {
-    if (span.kind === 'text') return span.text
+    if (span.kind === 'text') return span.text.replaceAll(/(?<=\d)\s%/g, '\u00A0%')
     if (span.kind === 'code') return <code>{span.text}</code>
     if (span.kind === 'image') return <img src={pictureOf(file, span.to)} alt={span.text} />
     const inside = <Inline file={file} text={span.text} />
@@ -119,8 +119,10 @@ function Prose({ file, block }: { readonly file: string; readonly block: Block }
       return block.start === undefined ? <ul>{items}</ul> : <ol start={block.start}>{items}</ol>
     }
     case 'table': {
+      // A cell of five words or more keeps a readable width, so that a wide table scrolls.
+      const sized = (cell: string) => (cell.split(' ').length > 4 ? { style: { minWidth: '10.5rem' } } : {})
       const [head, ...body] = block.rows.map((cells, row) => (
-        <tr key={row}>{cells.map((cell) => h(row === 0 && cell !== '' ? 'th' : 'td', {}, inline(cell)))}</tr>
+        <tr key={row}>{cells.map((cell) => h(row === 0 && cell !== '' ? 'th' : 'td', sized(cell), inline(cell)))}</tr>
       ))
       return (
         <div class="table" tabIndex={0}>
