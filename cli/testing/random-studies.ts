@@ -26,6 +26,7 @@ export const keys = {
 export const runKeys = {
   // Searches refuse true: see terminating.test.ts.
   terminating: fc.constant(false),
+  atLeast: fc.record({ warmUp: fc.integer({ min: 4, max: 6 }), horizon: fc.integer({ min: 100, max: 120 }) }),
   warmUp: fc.integer({ min: 1, max: 3 }),
   horizon: fc.integer({ min: 70, max: 90 }),
   replications: fc.constantFrom(4, 6),

@@ -41,7 +41,7 @@ it.each([
   ['40] }', '40]', 'a closing } is missing; it was opened in line 8'],
   ['Shop', '"Shop', 'a closing " is missing; it was opened in line 1'],
   ['Shop', "'Bob's shop'", 'put double quotes around the whole text'],
-  ['Shop', String.raw`"$\lambda$"`, 'write single ones'],
+  ['Shop', String.raw`"$\lambda$"`, 'write single quotes'],
   ['part: station', 'type: station', 'rename "type" to "part"'],
   ['servers: 2', 'servers: [2, 3]', 'move them to vary: { web.servers: ... }'],
   ['servers: 2', 'servers: 2..4', 'move them to vary: { web.servers: ... }'],
@@ -63,7 +63,7 @@ it.each([
   [claim, 'web.meanWait[one fast] < 1s', 'put quotes around a text with spaces'],
   [claim, `${claim}, web.calls > 1`, 'Join conditions with && or ||'],
   [claim, 'web.meanWait < 5/s', 'another kind of quantity. Write a duration'],
-  [claim, 'web.utilisation[clients.rate == 20] < 80', 'If you meant 80%'],
+  [claim, 'web.utilisation[clients.rate == 20] < 80', 'If you meant 80 per cent, write 80%'],
 ])('says what to edit when %j is written as %j', async (right, wrong, advice) => {
   expect(await lint(shop.replace(right, () => wrong))).toContain(advice)
 })
@@ -99,7 +99,7 @@ it('warns beside the verdict of a limit that does not fit its metric', async () 
   const results = join(folder.path, 'results')
   writeFileSync(file, shop.replace(claim, 'web.utilisation < 80'))
   await runHere('sweep', file, '--out', results)
-  expect((await runHere('check', results)).err).toContain('If you meant 80%')
+  expect((await runHere('check', results)).err).toContain('If you meant 80 per cent, write 80%')
 })
 
 it.each(['check', 'chart'])('%s names the mistake in a study that has no results', async (command) => {
