@@ -18,7 +18,7 @@ const targets: Readonly<Record<string, Target>> = {
   package: {
     inputs: sources,
     // A command that recompiles a model removes it: see cli/rebuild.ts.
-    output: 'dist/models/facts.json',
+    output: 'dist/models/facts.json.gz',
     steps: ['node_modules/typescript/bin/tsc -p tsconfig.build.json --noCheck', 'build/tools/finish-build.js'],
   },
   explorer: {

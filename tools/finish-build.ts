@@ -42,4 +42,4 @@ const names = (await listModels()).map(({ name }) => name)
 writeFileSync(sourcesFile, gzipSync(JSON.stringify(modelSources(names))))
 writeFileSync(join(distRoot, 'strict.d.ts'), strictTypes(names))
 // Last, because commands take the time of its file for the end of the build.
-writeFileSync(factsFile, facts as string)
+writeFileSync(factsFile, facts as Uint8Array)

@@ -14,7 +14,11 @@ const pictures = import.meta.glob<string>(
   [
     '../../bench/**/*.svg',
     '../../{docs/pictures,examples/output}/*.svg',
-    '../../results/published/{threads/thread-pool,servers/organisation,rpc/retries,p2p/chord,p2p/bittorrent}/charts/*.svg',
+    '../../results/published/threads/thread-pool/charts/throughput-by-crowding.svg',
+    '../../results/published/servers/organisation/charts/response.svg',
+    '../../results/published/rpc/retries/charts/executions.svg',
+    '../../results/published/p2p/chord/charts/path-length.svg',
+    '../../results/published/p2p/bittorrent/charts/makespan.svg',
     '../../results/published/papers/*/charts/figure.svg',
     '../../results/published/protocols/multi-paxos/charts/figure.svg',
     '../../results/published/queueing/mmc/charts/wait.svg',

@@ -31,7 +31,7 @@ it.each(pagesToFollow().filter((page) => page === pageOfNewModel))(
 it('packs no bundle that lacks a change, and builds none with a change that was undone', () => {
   const source = join(root, 'models/queueing/mmc/model.ts')
   const before = readFileSync(source, 'utf8')
-  expect(existsSync(join(root, 'dist/models/facts.json')), 'the bundle is up to date').toBe(true)
+  expect(existsSync(join(root, 'dist/models/facts.json.gz')), 'the bundle is up to date').toBe(true)
   writeFileSync(source, before.replace("title: '", "title: 'Undone "))
   writeFileSync(join(root, 'small.yaml'), 'model: queueing/mmc\ntitle: Small\nrun: { replications: 2 }\n')
   expect(run('sweep', 'small.yaml').status).toBe(0)
