@@ -64,6 +64,11 @@ describe.each(['auto', 'latency', 'flows', 'packets'])('at the level %s', (level
     expectWithinATenth([last(1e5), last(1e6)], linux)
   })
 
+  // Of 28 connections, eight took 207 ms for the second reply, which did not fit into their send buffer.
+  it('sends 100 kB at 20 Mbps in the median time of Linux', () => {
+    expectWithinATenth(exchanges(1e5, [0, 0, 0], { level, upload: '20Mbps' }).times, [432, 142, 142])
+  })
+
   it('keeps the window without slowStartAfterIdle', () => {
     expectWithinATenth(exchanges(1e6, [0, 0, 5], { level, slowStartAfterIdle: false }).times, [807.6, 113.2, 112.6])
   })
