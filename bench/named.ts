@@ -143,6 +143,10 @@ export const benches: Readonly<Record<string, Bench>> = {
     subject: 'the five main studies against plain programs and SimPy, warm and as whole commands',
     command: 'build/bench/simulators/studies/main.js',
   },
+  study: {
+    subject: 'a whole study of M/M/4 from command to chart, here and with SimPy',
+    command: 'build/bench/simulators/whole-study/main.js',
+  },
   sweep: {
     subject: 'the overhead of a sweep of many short runs',
     command: '--expose-gc build/bench/speed/sweep/overhead.js',

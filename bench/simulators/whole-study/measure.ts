@@ -13,9 +13,11 @@ const here = join(packageRoot, 'bench/simulators/whole-study')
 const nearness = 0.2
 
 /** What one command took and found. */
-interface Took {
+export interface Took {
   /** Seconds from the command to its end. */
   readonly wall: number
+  /** Seconds of all processors together. */
+  readonly cpu: number
   /** Mean waits by arrival rate, s. */
   readonly waits: ReadonlyMap<number, number>
 }
@@ -24,11 +26,11 @@ interface Took {
 function time(command: (folder: string) => string[], chart: string, table: string, mean: string): Took {
   using scratch = scratchFolder('whole-study')
   const folder = scratch.path
-  const { wall, output } = timeCommand(command(folder))
+  const { wall, cpu, output } = timeCommand(command(folder))
   if (!existsSync(join(folder, chart))) throw new Error(output)
   const rows: Record<string, string>[] = parse(readFileSync(join(folder, table)), { columns: true })
   const waits = rows.filter(({ metric = 'meanWait' }) => metric === 'meanWait')
-  return { wall, waits: new Map(waits.map((row) => [Number(row['arrivalRate']), Number(row[mean])])) }
+  return { wall, cpu, waits: new Map(waits.map((row) => [Number(row['arrivalRate']), Number(row[mean])])) }
 }
 
 const sweep = [process.execPath, join(packageRoot, 'dist/cli/main.js'), 'sweep', join(here, 'mmc.yaml'), '--out']
