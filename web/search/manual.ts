@@ -43,7 +43,8 @@ const thesaurus = `chart plot graph figure draw, image picture figure png, panel
   change modify edit override, extend subclass, script program library programmatically, see show list view print,
   debug breakpoint, python pandas, several multiple, excel spreadsheet, jupyter notebook,
   paper publication article thesis, average mean, duration length long horizon, slide presentation talk,
-  methods methodology, part component, assert claim expect, error mistake, config yaml, burst bursty`
+  methods methodology, part component, assert claim expect, error mistake, config yaml, burst bursty,
+  constant fix, gui explorer, log logarithmic, hang stall stuck, overlay add, fit calibrate`
   .split(',')
   .map((group) => wordsOf(group).map(stem))
 
