@@ -100,6 +100,15 @@ const inStep: Remark = {
   text: 'Lifetimes and downtimes hardly vary, and all begin at time 0. So the hosts leave and return in waves, and the results depend on where the run ends. Give distributions that vary, or a joinPhase as long as a lifetime and a downtime.',
 }
 
+/** With a smaller share of its hosts up, a network has less than half the size that it has by default. */
+const fewUp = 0.25
+
+const mostlyDown: Remark = {
+  kind: 'misleading',
+  subject: 'downtime',
+  text: 'Lifetimes are far shorter than downtimes, so most hosts are offline, and the network is much smaller than nodes. To raise the churn at the same size, shorten downtime along with lifetime.',
+}
+
 /**
  * Generates churn. Each host alternates between a lifetime and a downtime, and returns as a new node with a new id.
  * Hosts present at the start begin a lifetime, the others a downtime. A join phase starts with one node, and the others
@@ -107,6 +116,7 @@ const inStep: Remark = {
  */
 export function admit(sim: Simulation, roster: Roster, p: MembershipParameters, entrance: Entrance): void {
   if (staysInStep(p) && p.joinPhase === 0) onRunEnd(sim, { remarks: () => [inStep] })
+  if (shareUp(p) < fewUp) onRunEnd(sim, { remarks: () => [mostlyDown] })
   const lifetimes = sim.stream('lifetimes')
   const downtimes = sim.stream('downtimes')
   const up = (node: number): void => {

@@ -244,3 +244,12 @@ it('has formulas for churn only where the successor list keeps the ring whole', 
   expect(formulasWith(1)).toEqual([undefined, undefined])
   expect(formulasWith(8)).toEqual([expect.any(Number), 2 / 27])
 })
+
+it.each([
+  ['exponential(1h)', true],
+  ['exponential(1min)', false],
+])('with lifetimes of a minute and a downtime of %s, a warning that the ring shrinks is %s', (downtime, warns) => {
+  const parameters = { protocol: 'running', nodes: 32, lifetime: 'exponential(1min)', downtime }
+  const { remarks = [] } = simulate(model, { parameters, seed: 'offline', replication: 0, warmUp: 0, horizon: 10 })
+  expect(remarks.some(({ subject }) => subject === 'downtime')).toBe(warns)
+})
