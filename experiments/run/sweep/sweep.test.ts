@@ -93,6 +93,16 @@ describe('a sweep', () => {
     expect(expected[0]!.split('\n')).toHaveLength(1 + 24 + 1)
   })
 
+  it('names the law whose breach makes estimates invalid', async () => {
+    const breach = { kind: 'law', subject: 'flow balance', text: 'The run breaks flow balance.' } as const
+    const breaking: Executor = {
+      async *execute(specs) {
+        for await (const record of serialExecutor().execute(specs)) yield { ...record, remarks: [breach] }
+      },
+    }
+    expect((await go('lawless', breaking)).warnings).toContain(breach.text)
+  })
+
   it('does only the runs that are missing, and then writes the bytes of an uninterrupted one', async () => {
     const controller = new AbortController()
     const onProgress = ({ done }: Progress): void => {

@@ -18,6 +18,7 @@ import { type TheoryRow, theoryText } from '../../../analysis/csv/theory.ts'
 import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
 import { smallest } from '../../../models/framework/values/extremes.ts'
 import { formatPoint } from '../../../analysis/format.ts'
+import { stateOf } from '../../../analysis/state.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { buildManifest, type CodeState, codeState, readManifest, writeManifest } from '../../../analysis/manifest.ts'
 import type { MetricDescription, RunRecord, StudyDescription } from '../../../analysis/record.ts'
@@ -167,6 +168,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
       ...untestedWarnings({ ...study, description: settled }, findings.runs),
       ...[unseededIn, codeWarnings, lateWarnings, partWarnings].flatMap((warningsOf) => [...warningsOf(findings.runs)]),
       ...riskWarnings(findings),
+      ...lawWarning(findings),
       ...(await writeResults(findings, texts, formulas, codeHash, options).catch(afterFailures(runs.failures))),
     ]
     const advice = lengthAdvice(settled, summary, findings.runs, !study.rules.grows)
@@ -305,6 +307,16 @@ function partWarnings(runs: readonly RunRecord[]): Set<string> {
   const ofSettings = textsOf('ineffective', 'unrealistic', 'misleading')
   const ofLoad = runs.flatMap(({ remarks = [] }) => remarks).find(contradictsLoad)?.text ?? []
   return new Set([ofSettings, textsOf('hanging').slice(0, 1), ofLoad, ofNetwork].flat())
+}
+
+/** The first broken law that makes estimates invalid. */
+function lawWarning({ runs, summary }: Findings): string[] {
+  const invalid = new Set(summary.filter((row) => stateOf(row) === 'invalid').map(({ point }) => point))
+  const remarks = runs.flatMap(({ point, remarks: own = [] }) => (invalid.has(point) ? own : []))
+  const broken = remarks.find(
+    (one) => one.kind === 'law' && !contradictsLoad(one) && !one.subject.startsWith('network.'),
+  )
+  return broken === undefined ? [] : [broken.text]
 }
 
 /** One warning for each risk. It names the first design point that runs the risk, unless all do. */

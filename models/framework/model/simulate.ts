@@ -184,14 +184,17 @@ export function* simulateInStretches(
     const measured = { warmUp, horizon: sim.now, endedByItself: stop !== 'horizon' }
     const ofWaits: Parameters<typeof remarksOn>[1] =
       model.ofWaits && ((censored) => model.ofWaits!({ ...shown, censored }))
+    const ofEnd = remarksOn(sim, ofWaits, accounts, measured).map((remark) => queues.date(remark))
+    // Little's law needs the times of all customers, also of those that starve.
+    const checked = ofEnd.some(({ kind }) => kind === 'censored') ? { ...laws, little: [] } : laws
     const found = [
       ...(warmUp < run.warmUp ? [ignoredWarmUp] : []),
-      ...remarksOn(sim, ofWaits, accounts, measured).map((remark) => queues.date(remark)),
+      ...ofEnd,
       ...remarksOfParts(sim, scripted === true || measured.endedByItself).filter((one) => holdsFor(model, one)),
       // The operational laws hold only if what arrives also leaves.
       ...(run.terminating
         ? []
-        : brokenLaws(laws, resolved, read.responses, sim.now - warmUp, courses, () => seenBacklog(sim, accounts))),
+        : brokenLaws(checked, resolved, read.responses, sim.now - warmUp, courses, () => seenBacklog(sim, accounts))),
       ...shortRun(laws, resolved, measured, model.system?.parts),
     ]
     const trajectory = { events: sim.executed, stop, fingerprint: sim.fingerprint }

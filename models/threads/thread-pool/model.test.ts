@@ -307,3 +307,9 @@ it.each([
   expect(JSON.stringify(remarks).includes('metastable: with over 41 threads')).toBe(isNear)
   expect(JSON.stringify(remarks).includes('metastable')).toBe(isNear)
 })
+
+it("does not blame Little's law when requests starve in a LIFO queue", () => {
+  const parameters = { load: 'open', threads: 4, cores: 4, arrivalRate: 500, discipline: 'lifo', queueLimit: 64 }
+  const { remarks = [] } = simulate(model, { parameters, seed: 'starve', replication: 0, warmUp: 5, horizon: 60 })
+  expect(remarks.map(({ kind }) => kind)).toEqual(['censored'])
+})
