@@ -11,7 +11,8 @@ import { defaultWindows } from '../../models/framework/model/default-window.ts'
 import { meanTime } from '../../models/framework/values/durations.ts'
 import { rolloutTime } from '../../models/framework/systems/capacity/time-scales.ts'
 import type { PartFault } from '../../models/framework/parameters/faults/part-faults.ts'
-import type { SiteFault } from '../../models/framework/network/site-fault.ts'
+import { isInert } from '../../models/framework/network/site-fault.ts'
+import { faultsOf } from '../../models/algorithms/hosts/stated-faults.ts'
 import { activeFaults } from '../../models/framework/systems/parts/faults-of-system.ts'
 import type { Values } from '../../models/framework/model/load.ts'
 import { isChanging } from '../../models/framework/parameters/arrivals/population.ts'
@@ -102,19 +103,10 @@ export function changingLoads(resolved: Values): ChangingLoad[] {
   })
 }
 
-/**
- * A message for each fault or change of load that the default warm-up or horizon hides. A warm-up or horizon that the
- * user has stated is deliberate, and is not reported.
- */
-export function missedByDefault(model: Model, values: Assignment, stated: Partial<Window>): string[] {
-  const resolved = resolvedPoint(model, values)
+/** The faults of the parts and of the network, and the episodes that the model has itself. */
+export function faultEpisodes(model: Model, resolved: Values): Episode[] {
   const { faults, intensity } = activeFaults(model.system === undefined ? {} : resolved)
-  const loads = changingLoads(resolved)
-  const ofSites = model.system?.network && intensity > 0 ? (resolved['network.faults'] as readonly SiteFault[]) : []
-  if (faults.length + ofSites.length + loads.length === 0 || model.laws?.ends?.(resolved) === true) return []
-  const { warmUp = 0, horizon } = model.run
-  const isDefault = (stated.warmUp ?? stated.horizon) === undefined
-  const window = isDefault ? defaultWindows(model, [values])[0]! : { warmUp, horizon, ...stated }
+  const ofSites = intensity > 0 ? faultsOf(resolved).filter((fault) => !isInert(fault)) : []
   const all = [...faults, ...ofSites.map((fault) => ({ ...fault, parts: ['the network'] }) as PartFault)]
   const ofFaults = all.map((fault) => {
     const { kind, parts, at = 0, for: lasts = Infinity } = fault
@@ -127,6 +119,31 @@ export function missedByDefault(model: Model, values: Assignment, stated: Partia
       to: at + meanTime(length),
     }
   })
+  const outage = model.laws?.outage?.(resolved)
+  return outage === undefined ? ofFaults : [...ofFaults, { what: `the outage at ${time(outage.from)}`, ...outage }]
+}
+
+/** Share of a run that may be left when a log has ended: the last requests take their time. */
+const restOfRun = 0.2
+
+/** A message if the value of a parameter is a log of arrivals that ends long before the horizon. */
+export function endedLog(name: string, value: unknown, horizon: number): string | undefined {
+  if (!isPattern(value) || horizon === Infinity || value.end >= (1 - restOfRun) * horizon) return undefined
+  return `The log of ${name} ends at ${time(value.end)} and arrivals stop, but the run lasts until ${time(horizon)}, so rates and utilisations are too low. Give a shorter horizon.`
+}
+
+/**
+ * A message for each fault or change of load that the default warm-up or horizon hides, and for each log that the
+ * default horizon outlasts. A warm-up or horizon that the user has stated is deliberate, and is not reported.
+ */
+export function missedByDefault(model: Model, values: Assignment, stated: Partial<Window>): string[] {
+  const resolved = resolvedPoint(model, values)
+  const ofFaults = faultEpisodes(model, resolved)
+  const loads = changingLoads(resolved)
+  if (ofFaults.length + loads.length === 0 || model.laws?.ends?.(resolved) === true) return []
+  const { warmUp = 0, horizon } = model.run
+  const isDefault = (stated.warmUp ?? stated.horizon) === undefined
+  const window = isDefault ? defaultWindows(model, [values])[0]! : { warmUp, horizon, ...stated }
   const ofLoads = loads.flatMap(({ period, peaks }) =>
     period < Infinity || peaks.some((peak) => isMeasured(peak, window)) ? [] : peaks.at(-1)!,
   )
@@ -150,6 +167,9 @@ export function missedByDefault(model: Model, values: Assignment, stated: Partia
     ...(stated.horizon === undefined ? late : []).map(
       (when) =>
         `The default run ends at ${time(window.horizon)}, ${when}. Give a --horizon, or a horizon under "run" in the study, that includes it.`,
+    ),
+    ...(stated.horizon === undefined ? loadsIn(resolved) : []).flatMap(
+      ([name, value]) => endedLog(name, value, window.horizon) ?? [],
     ),
   ]
 }

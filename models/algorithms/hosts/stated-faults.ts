@@ -4,7 +4,7 @@ import { isInert, isOfMachines, isOfSpeed, type SiteFault } from '../../framewor
 
 type Values = { readonly [name: string]: unknown }
 
-const faultsOf = (p: Values): readonly SiteFault[] => (p['network.faults'] ?? []) as readonly SiteFault[]
+export const faultsOf = (p: Values): readonly SiteFault[] => (p['network.faults'] ?? []) as readonly SiteFault[]
 
 const delays = (fault: SiteFault): boolean => !isInert(fault) && (fault.kind === 'delay' || isOfSpeed(fault))
 

@@ -47,6 +47,8 @@ export interface Laws<P, Name extends string> extends Pace<P> {
    * expected to settle. Where this is undefined, their course has to tell.
    */
   scripted?(p: P, warmUp: number): boolean | undefined
+  /** @internal When an outage that the model's own parameters describe begins and ends, s. A default run must not hide it. */
+  outage?(p: P): { readonly from: number; readonly to: number } | undefined
   /**
    * Whether the trials of a share, such as calls that may fail, are independent of each other at these parameters. If the
    * event never occurs, its bound then rests on their number alone. It is not used under faults of a network, or if a link is busy.

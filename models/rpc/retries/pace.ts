@@ -97,4 +97,5 @@ export const pace = {
   },
   patience: (p) => (mayShed(p) || p.timeoutPolicy !== 'fixed' ? 0 : Math.min(p.timeout, p.deadline)),
   scripted: (p, warmUp) => p.outageLength > 0 && p.outageStart + p.outageLength > warmUp,
+  outage: (p) => (p.outageLength > 0 ? { from: p.outageStart, to: p.outageStart + p.outageLength } : undefined),
 } satisfies Laws<Settings, never>
