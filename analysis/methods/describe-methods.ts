@@ -12,7 +12,7 @@ import type { StudyDescription, Variant } from '../record.ts'
 import type { SummaryMethod, SummaryRow } from '../summary.ts'
 import { largest, smallest } from '../../models/framework/values/extremes.ts'
 import { variantAt } from '../variants.ts'
-import { mayBeWrong, numberIn, reachesFailures } from '../doubts.ts'
+import { isUnobserved, mayBeWrong, numberIn, reachesFailures } from '../doubts.ts'
 import { withWrongAnswers } from '../wrong-answers.ts'
 import { cut, latexText, list, many, quoted, otherWindows } from './words.ts'
 import { percent } from '../../models/framework/values/numbers.ts'
@@ -45,6 +45,7 @@ export function methodsText(
   ofVariants: readonly Manifest[] = [],
 ): string {
   const { study } = manifest
+  const applicable = summary.filter((row) => !isUnobserved(row))
   return [
     versions(manifest),
     ...ownPolicies([manifest, ...ofVariants]),
@@ -52,10 +53,10 @@ export function methodsText(
     ...(study.variants === undefined
       ? [design(manifest), ...replications(manifest, summary), seeds(study), warmUp(study)]
       : [...study.variants.flatMap((variant) => ofVariant(variant, manifest, summary)), seeds(study)]),
-    ...intervals(study, summary),
+    ...intervals(study, applicable),
     ...inCharts(study),
     ...theory(summary),
-    ...exceptions(manifest, withWrongAnswers(study, summary)),
+    ...exceptions(manifest, withWrongAnswers(study, applicable)),
   ].join(' ')
 }
 

@@ -34,6 +34,11 @@ describe('the methods paragraph', () => {
     )
   })
 
+  it('does not count a metric that no run has observed', () => {
+    const metrics = [...galleryStudy.metrics, { name: 'unused', unit: '1', doc: '' }]
+    expect(text({ metrics })).toBe(text())
+  })
+
   it('has the methods of the charts, which their captions leave out', () => {
     const methodsOf = (keys: object): string => text({ charts: [{ id: 'a', kind: 'line', x: 'load', ...keys }] })
     expect(methodsOf({})).not.toMatch(/Fieller|log odds|Dvoretzky|midpoint/)
