@@ -191,7 +191,14 @@ function subjectSentences(study: StudyDescription, chart: ChartSpec): string[] {
   const isName = title !== undefined && /^[^\s.:]+(?: [^\s.:]+)?$/.test(title)
   const named = isName && !axes.toLowerCase().includes(title.toLowerCase()) ? `${title}: ${axes}` : withCapital(axes)
   const subject = sentence(caption ?? (isName ? named : (title ?? named)))
-  return [subject, ...whereSentence(study, chart, subject), ...(study.doubts ?? [])]
+  return [subject, ...whereSentence(study, chart, subject), ...(study.doubts ?? []).map(withoutAdvice)]
+}
+
+/** A doubt about a study states its fact in the first sentence, and may end with the number of its design points. */
+function withoutAdvice(doubt: string): string {
+  const [fact = ''] = doubt.split(/(?<=\.)\s+(?=[A-Z(])/)
+  const [points = ''] = / \(At \d+ of \d+ design points\.\)$/.exec(doubt) ?? []
+  return fact + points
 }
 
 /** A factor or metric as the chart calls it under `names`, or else by its label. */

@@ -41,6 +41,12 @@ describe('a table', () => {
     )
   })
 
+  it.each(['', ' (At 1 of 2 design points.)'])('states a doubt about its study without the advice%s', (points) => {
+    const fact = 'The default warm-up of 20s hides the peak of clients.rate at 9.904s.'
+    const study = { ...two.study, doubts: [`${fact} Give a --warm-up that ends before it.${points}`] }
+    expect(read({ ...two, study }).method).toContain(`${fact}${points} Means of`)
+  })
+
   it('keeps names as text, and sets formulas', () => {
     const table = read(sampleVariants(['[a_b] & <i>|\\x 5%', 1, 2], ['$\\mu_1$', 1, 4]), {
       x: 'variant',
