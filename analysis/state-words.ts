@@ -43,13 +43,16 @@ export function stateText(row: Flagged): string {
 
 type Estimate = Flagged & Parameters<typeof formatEstimate>[0]
 
-/** An estimate with its interval. A rare share has its bound instead, since too few events make that interval too narrow. */
-export function formatMeasured(row: Estimate, unit: string): string {
+/** A row to print. A rare share gets its bound in place of its interval, which too few events make too narrow. */
+export function withRareBound<Row extends Flagged>(row: Row): Row {
   const bound = boundOfRareShare(row)
-  if (bound === undefined) return formatEstimate(row, unit)
+  if (bound === undefined) return row
   const estimate = bound < 0.5 ? toDigits(row.estimate, 1) : 1 - toDigits(1 - row.estimate, 1)
-  return formatEstimate({ ...row, estimate, flags: [`AT-${bound < 0.5 ? 'MOST' : 'LEAST'}=${bound}`] }, unit)
+  return { ...row, estimate, flags: [`AT-${bound < 0.5 ? 'MOST' : 'LEAST'}=${bound}`] }
 }
+
+/** An estimate with its interval, or a rare share with its bound. */
+export const formatMeasured = (row: Estimate, unit: string): string => formatEstimate(withRareBound(row), unit)
 
 /** The same without the interval of a rough estimate, which cannot be trusted: `about 38 ms`, `more than 2 s`. */
 export function formatByState(row: Estimate, unit: string): string {

@@ -3,7 +3,7 @@
  * in order not to misread the figure. The model, run length, seed and the methods of the intervals are in `methods/`.
  */
 import type { PlainValue, StudyDescription } from '../record.ts'
-import { doubtsInWords, unansweredOf } from '../doubts.ts'
+import { doubtsInWords, isTooLow, unansweredOf } from '../doubts.ts'
 import { largest, smallest } from '../../models/framework/values/extremes.ts'
 import { list } from '../methods/words.ts'
 import { states } from '../state.ts'
@@ -139,7 +139,9 @@ function doubtSentences({ doubts }: ChartSpec, rows: readonly ChartRow[]): strin
     .map((state) => [state, found.filter((one) => one === state).length] as const)
     .filter(([, n]) => n > 0)
     .map(([state, n], i) => `${n}${i === 0 ? ` of ${rows.length} values` : ''} ${n === 1 ? 'is' : 'are'} ${state}`)
-  const stated = rows.map((row) => ({ ...row, flags: visibleFlags(row).filter((flag) => besideStates.test(flag)) }))
+  const isStated = (row: ChartRow, flag: string): boolean =>
+    besideStates.test(flag) || (flag.startsWith('CENSORED') && isTooLow(row) && !isUnbounded(row))
+  const stated = rows.map((row) => ({ ...row, flags: visibleFlags(row).filter((flag) => isStated(row, flag)) }))
   return [...(clauses.length === 0 ? [] : [`${list(clauses)}.`]), ...doubtsInWords(stated)]
 }
 

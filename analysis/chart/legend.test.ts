@@ -131,7 +131,7 @@ describe('marks of states', () => {
 
   it.each([
     [['SHORT'], ['rough'], '1 of 4 values is rough.'],
-    [['CENSORED=3', 'UNANSWERED=0.2'], ['rough'], 'is rough. 1 of 4 values leaves out failed requests (20 %).'],
+    [['CENSORED=3', 'UNANSWERED=0.2'], ['rough'], 'when a run ended; 1 leaves out failed requests (20 %).'],
     [['OVERLOADED', 'SHORT'], ['overloaded'], '1 of 4 values is overloaded.'],
     [['UNSTABLE'], ['overloaded'], '1 of 4 values is overloaded.'],
     [['COARSE', 'SHORT'], ['invalid'], '1 of 4 values is invalid.'],

@@ -185,3 +185,8 @@ it('keeps a flat curve off the end of a log axis', async () => {
   const { svg } = await drawChart(flat.study, { ...line, yScale: 'log', band: 'none', xTicks: [1] }, flat.summary)
   expect(textsOf(svg)).toContain('2')
 })
+
+it('a caption says that a censored time is too low', async () => {
+  const censored = summary.map((row, i) => (i === 0 ? { ...row, flags: ['CENSORED=2'] } : row))
+  expect((await drawChart(study, line, censored)).caption).toContain('1 of 12 values falls short of the true value')
+})

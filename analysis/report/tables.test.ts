@@ -24,6 +24,10 @@ describe('the table of estimates', () => {
     expect(text).toContain('<td title="SHORT, WIDE">rough</td>')
   })
 
+  it('shows a censored time as a lower bound', () => {
+    expect(summaryTable(galleryStudy, [{ ...summary[0]!, flags: ['CENSORED=2'] }]).text).toContain('more than ')
+  })
+
   it('has the value alone where there is no interval', () => {
     const [row] = summary
     const { text } = summaryTable(galleryStudy, [{ ...row!, estimate: 0.5, low: NaN, high: NaN }])

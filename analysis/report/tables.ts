@@ -1,10 +1,12 @@
 import { isUnobserved, unobservedText } from '../doubts.ts'
-import { formatEstimate, formatLevel, formatValue, unitIn, meantLevel } from '../format.ts'
+import { formatLevel, formatValue, unitIn, meantLevel } from '../format.ts'
 import { clippedTo, limitsOfRows } from '../possible.ts'
 import type { Manifest } from '../manifest.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
 import { stateOf } from '../state.ts'
+import { formatMeasured } from '../state-words.ts'
 import type { SummaryRow } from '../summary.ts'
+import { withCensoredBound } from '../unended.ts'
 import { withWrongAnswers } from '../wrong-answers.ts'
 import { html, type Html } from './html.ts'
 
@@ -74,10 +76,11 @@ export function summaryTable(
   const possible = limitsOfRows(metrics, summary)
   const rows = simulated.slice(0, most).map((row) => {
     const [unit, exact = NaN] = [unitIn(metrics, row.metric), theory.get(`${row.point} ${row.metric}`)]
+    const stated = withCensoredBound(clippedTo(possible(row.metric), row, row.estimate), metrics)
     return [
       ...factors.map((factor) => levelCell(meantLevel(row.factors[factor.name] ?? '', factor), factor.unit)),
       textCell(row.metric),
-      numberCell(row.estimate, formatEstimate(clippedTo(possible(row.metric), row, row.estimate), unit)),
+      numberCell(row.estimate, formatMeasured(stated, unit)),
       ...(withTheory ? [numberCell(exact, formatValue(exact, unit))] : []),
       numberCell(row.replications),
       html`<td title="${row.flags.join(', ')}">${stateOf(row)}</td>`,

@@ -14,7 +14,9 @@ import { formatEstimate } from '../../format.ts'
 import { directionOf, isShare } from '../../metric-kind.ts'
 import { clippedTo, crossed, type Limits, limitsOfRows, limitText, scaledLimits } from '../../possible.ts'
 import type { MetricDescription, StudyDescription } from '../../record.ts'
+import { withRareBound } from '../../state-words.ts'
 import type { SummaryRow } from '../../summary.ts'
+import { withCensoredBound } from '../../unended.ts'
 import { tableCaption } from '../caption.ts'
 import { type ChartRow, isUnbounded } from '../chart-data.ts'
 import type { ChartSpec } from '../chart-spec.ts'
@@ -128,7 +130,7 @@ export function readTable(
     row === undefined
       ? { value: '–', rest: '', marks: '', isBest: false }
       : {
-          ...inUnit(row, unit, possible(row.metric)),
+          ...inUnit(row, unit, possible(row.metric), shown.metrics),
           marks: notesOn(chart, row).map(markOf).sort().join(','),
           isBest: bold.has(row),
         }
@@ -177,15 +179,21 @@ function inUnit(
   given: ChartRow,
   { unit, factor }: ShownUnit,
   limits: Limits,
+  metrics: readonly MetricDescription[],
 ): Pick<TableCell, 'row' | 'value' | 'rest'> {
   const row = { ...given, estimate: given.estimate * factor, low: given.low * factor, high: given.high * factor }
   if (Number.isNaN(row.estimate)) return { row, value: isUnbounded(row) && row.unit === 's' ? '∞' : '–', rest: '' }
-  // The bound of a share is in its base unit, and is no bound of a ratio.
-  const flags = row.flags
+  // The bounds are those that the terminal prints. That of a share is in its base unit, and none is a bound of a ratio.
+  const stated = given.ratio === undefined ? withRareBound(withCensoredBound(given, metrics)) : given
+  const flags = stated.flags
     .filter((flag) => given.ratio === undefined || !flag.startsWith('AT-'))
     .map((flag) => flag.replace(/(?<=^AT-\w+=).*/, (bound) => String(Number(bound) * factor)))
   const clipped = clippedTo(scaledLimits(limits, factor), row, row.estimate)
-  const text = formatEstimate({ ...clipped, flags }, '', unit === '%' ? [0, 100] : []).replaceAll('-', '−')
+  const text = formatEstimate(
+    { ...clipped, estimate: stated.estimate * factor, flags },
+    '',
+    unit === '%' ? [0, 100] : [],
+  ).replaceAll('-', '−')
   const [value = ''] = text.split(/ [±(]/)
   return { row, value, rest: text.slice(value.length) }
 }

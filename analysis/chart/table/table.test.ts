@@ -23,7 +23,24 @@ const flagged = (variant: string, ...flags: string[]): Results => ({
   summary: two.summary.map((row) => (row.factors['variant'] === variant ? { ...row, flags } : row)),
 })
 
+/** Success rates of the variants A and B, each with the half-width 0.001. */
+function successRates(...rates: readonly (readonly [estimate: number, ...flags: string[]])[]): Results {
+  const metrics = [{ name: 'wait', unit: '1', kind: 'success', best: 'largest', doc: '' } as const]
+  const summary = two.summary
+    .filter(({ metric }) => metric === 'wait')
+    .map((row, i) => {
+      const [estimate, ...flags] = rates[i]!
+      return { ...row, unit: '1', estimate, low: estimate - 0.001, high: estimate + 0.001, flags }
+    })
+  return { study: { ...two.study, metrics }, summary, sources: { runs: () => [] } }
+}
+
 describe('a table', () => {
+  it('gives the bounds that the terminal gives: of a censored time, and of a rare share', () => {
+    expect(tableTexts(read(flagged('B', 'CENSORED=2'))).markdown).toContain('| more than 4.00 ± 0.10<sup>')
+    expect(tableTexts(read(successRates([0.9], [0.99953, 'FEW-EVENTS']))).markdown).toContain(' (at least 99) |')
+  })
+
   it('has the digits of its intervals, a dash for no design point, and a variant without x in each row', () => {
     const { markdown } = tableTexts(read(sampleVariants(['A', 1, 2.3456], ['B', 2, 4], ['C', '', 3])))
     expect(markdown).toContain('| 1 | **2.35** ± 0.10 | – | 3.00 ± 0.10 |\n| 2 | – | 4.00 ± 0.10 | **3.00** ± 0.10 |')
