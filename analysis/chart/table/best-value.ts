@@ -11,6 +11,8 @@ import type { StudyDescription } from '../../record.ts'
 export interface Contest {
   readonly best: Best
   readonly rows: readonly ChartRow[]
+  /** The design points that cannot win. */
+  readonly barred: ReadonlySet<string>
 }
 
 /** Flags that speak only of the width of an interval, for which a test allows. */
@@ -44,8 +46,9 @@ export function significantlyBest(
     const down = reach(upper, 'low', error, pairs !== undefined)
     return gap * gap > up * up + down * down
   }
-  const wins = (row: ChartRow, { best, rows }: Contest): boolean =>
+  const wins = (row: ChartRow, { best, rows, barred }: Contest): boolean =>
     Number.isFinite(row.estimate) &&
+    !barred.has(row.point) &&
     row.flags.every((flag) => ofWidth.test(flag)) &&
     rows.every((other) => other === row || beats(row.ratio?.of ?? row, other.ratio?.of ?? other, best))
   return new Set(open.flatMap((contest) => contest.rows.find((row) => wins(row, contest)) ?? []))

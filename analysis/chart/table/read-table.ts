@@ -21,7 +21,7 @@ import { tableCaption } from '../caption.ts'
 import { type ChartRow, isUnbounded } from '../chart-data.ts'
 import type { ChartSpec } from '../chart-spec.ts'
 import { yMetrics } from '../check-chart.ts'
-import { stateIn } from '../doubt-marks.ts'
+import { failuresIn, stateIn } from '../doubt-marks.ts'
 import { pairingOf } from '../paired-runs.ts'
 import { chartRows, readable } from '../read-chart.ts'
 import { StudyColumns } from '../study-columns.ts'
@@ -102,6 +102,7 @@ export function readTable(
   const selections = columns.selections([''])
   const isByColumn =
     selections.length === 1 || isVariant(study, chart.x) || Object.hasOwn(chart.baseline ?? {}, chart.x)
+  const failing = estimates.filter((row) => failuresIn([row]).hasFailures).map(({ point }) => point)
   const blocks = yMetrics(chart).map((name) => {
     const mine = rows.filter(({ metric }) => metric === name)
     const grid = columns.levels(chart.x).map((level) =>
@@ -113,9 +114,12 @@ export function readTable(
       }),
     )
     const lines = isByColumn ? selections.map((_, j) => grid.map((line) => line[j])) : grid
-    const best = directionOf(study.metrics.find((metric) => metric.name === name)!)
+    const declared = study.metrics.find((metric) => metric.name === name)!
+    const best = directionOf(declared)
+    // Failures lower a cost, such as hops or messages: the hard requests are left out, or end early.
+    const barred = new Set(best === 'smallest' && !isShare(declared) ? failing : [])
     const contests =
-      best === undefined ? [] : lines.map((line) => ({ best, rows: line.filter((row) => row !== undefined) }))
+      best === undefined ? [] : lines.map((line) => ({ best, barred, rows: line.filter((row) => row !== undefined) }))
     return { name, grid, contests, unit: unitOf(chart, columns.metric(name), mine) }
   })
   const bold = significantlyBest(

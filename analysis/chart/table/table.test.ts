@@ -97,6 +97,17 @@ describe('the best value of a table', () => {
     expect(bold(two, { baseline: { variant: 'A' } })).toEqual(['A'])
   })
 
+  it('is no cost of a design point with many failures, but may be its gain', () => {
+    const withCost = (best: 'smallest' | 'largest', failing: string): unknown[] => {
+      const summary = two.summary.map((row) =>
+        row.factors['variant'] === failing && row.metric === 'wait' ? { ...row, flags: ['UNANSWERED=0.96'] } : row,
+      )
+      const metrics = two.study.metrics.map((metric) => ({ ...metric, best }))
+      return bold({ ...two, summary, study: { ...two.study, metrics } }, { y: 'cost' })
+    }
+    expect([withCost('smallest', 'A'), withCost('smallest', 'B'), withCost('largest', 'B')]).toEqual([[], ['A'], ['B']])
+  })
+
   it('uses pairs of runs where it has them, and is none in a tie', () => {
     const close = sampleVariants(['A', 1, 2], ['B', 1, 2.1])
     const sources = { runs: () => [] }
