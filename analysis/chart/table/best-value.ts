@@ -1,5 +1,6 @@
 import { doubtsIn, isTooLow, numberIn } from '../../doubts.ts'
 import type { Best } from '../../metric-kind.ts'
+import { boundOfRareShare } from '../../state.ts'
 import { proportionInterval } from '../../statistics/proportion.ts'
 import { studentQuantile } from '../../statistics/student-t.ts'
 import type { SummaryRow } from '../../summary.ts'
@@ -17,6 +18,11 @@ export interface Contest {
 
 /** Flags that speak only of the width of an interval, for which a test allows. */
 const ofWidth = /^(WIDE|GAIN|TARGET-MISSED)/
+const ofRareEvents = /^(AT-|FEW-EVENTS)/
+
+/** The bound that takes the place of the interval of a share with few events or none. */
+const boundOf = (row: SummaryRow): number | undefined =>
+  boundOfRareShare(row) ?? numberIn(row.flags, 'AT-LEAST') ?? numberIn(row.flags, 'AT-MOST')
 
 /**
  * The estimates that are significantly better than each other one of their contest. All two-sided tests together have the
@@ -40,7 +46,7 @@ export function significantlyBest(
     const [lower, upper] = best === 'smallest' ? [a, b] : [b, a]
     const gap = upper.estimate - lower.estimate
     if (isInDoubt || !(gap > 1e-9 * Math.abs(upper.estimate))) return false
-    const paired = pairing(a, b)
+    const paired = boundOf(a) === undefined ? pairing(a, b) : undefined
     if (paired !== undefined) return paired.p < error
     const up = reach(lower, 'high', error, pairs !== undefined)
     const down = reach(upper, 'low', error, pairs !== undefined)
@@ -49,7 +55,9 @@ export function significantlyBest(
   const wins = (row: ChartRow, { best, rows, barred }: Contest): boolean =>
     Number.isFinite(row.estimate) &&
     !barred.has(row.point) &&
-    row.flags.every((flag) => ofWidth.test(flag)) &&
+    row.flags.every(
+      (flag) => ofWidth.test(flag) || (ofRareEvents.test(flag) && boundOf(row.ratio?.of ?? row) !== undefined),
+    ) &&
     rows.every((other) => other === row || beats(row.ratio?.of ?? row, other.ratio?.of ?? other, best))
   return new Set(open.flatMap((contest) => contest.rows.find((row) => wins(row, contest)) ?? []))
 }
@@ -57,6 +65,9 @@ export function significantlyBest(
 /** How far one end of an interval would be from its estimate at the confidence 1 - error; NaN without an interval. */
 function reach(row: SummaryRow, end: 'low' | 'high', error: number, isInPairs: boolean): number {
   const { estimate, method, replications, confidence } = row
+  const bound = boundOf(row)
+  // With no event in n trials, the bound is about -ln(error) / n from the edge.
+  if (bound !== undefined) return (Math.abs(bound - estimate) * Math.log(error / 2)) / Math.log(1 - confidence)
   if (method === 'wilson')
     return Math.abs(proportionInterval(Math.round(estimate * replications), replications, 1 - error)[end] - estimate)
   // The interval of a percentile may be clipped at 0, and then its upper half has the true width.

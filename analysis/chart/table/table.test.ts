@@ -108,6 +108,16 @@ describe('the best value of a table', () => {
     expect([withCost('smallest', 'A'), withCost('smallest', 'B'), withCost('largest', 'B')]).toEqual([[], ['A'], ['B']])
   })
 
+  it.each([
+    [0.95, 0.9995, 'FEW-EVENTS', ['B']],
+    [0.995, 0.9995, 'FEW-EVENTS', []],
+    [0.5, 0.9, 'FEW-EVENTS', []],
+    [0.995, 1, 'AT-LEAST=0.9999', ['B']],
+    [0.9, 1, 'AT-LEAST=0.74', []],
+  ])('is judged by its bound if it has few events: of %f and %f with %s it is %j', (rival, rate, flag, best) => {
+    expect(bold(successRates([rival], [rate, flag]))).toEqual(best)
+  })
+
   it('uses pairs of runs where it has them, and is none in a tie', () => {
     const close = sampleVariants(['A', 1, 2], ['B', 1, 2.1])
     const sources = { runs: () => [] }
