@@ -112,6 +112,8 @@ export interface ColorScale {
   readonly low: number
   readonly high: number
   readonly isLog: boolean
+  /** For a share: 100 if it is in per cent, and otherwise 1. */
+  readonly whole?: number
 }
 
 /** A chart as data, ready to be drawn. */

@@ -13,10 +13,16 @@ export function heatColor(scale: ColorScale, theme: ChartTheme, z: number): stri
   return mixed(heatColors(theme), scale.high > scale.low ? place(scale, scale.isLog, z) : 0.5)
 }
 
-/** A value in at most four characters or so: 0.012, 3.4, 120, 1.2e6. */
-export function shortNumber(value: number): string {
-  const text = String(toDigits(value, Math.abs(value) >= 100 ? 3 : 2))
-  return text.length <= 6 ? text : value.toExponential(1).replace('e+', 'e')
+/**
+ * A value in at most four characters or so: 0.012, 3.4, 120, 1.2e6.
+ * @param whole 1 or 100 for a share, which keeps the digits that tell it from the whole: 99.95
+ */
+export function shortNumber(value: number, whole?: number): string {
+  const least = Math.abs(value) >= 100 ? 3 : 2
+  let digits = least
+  while (digits < 12 && toDigits(value, digits) === whole) digits++
+  const text = String(toDigits(value, digits))
+  return text.length <= 6 || digits > least ? text : value.toExponential(1).replace('e+', 'e')
 }
 
 /** The signs of a cell in doubt. */
@@ -26,10 +32,10 @@ const signsOf = (chart: ChartSpec, cell: ChartCell): string =>
     .join('')
 
 /** @param hasRoom for its number; without, a cell in doubt has only its signs */
-function cellText(chart: ChartSpec, cell: ChartCell, hasRoom = true): string {
+function cellText(chart: ChartSpec, cell: ChartCell, { whole }: ColorScale, hasRoom = true): string {
   if (!Number.isFinite(cell.z)) return cell.z === Infinity ? '↑' : '–'
   const signs = chart.doubts === 'quiet' ? '' : signsOf(chart, cell)
-  const value = hasRoom ? shortNumber(cell.z) : ''
+  const value = hasRoom ? shortNumber(cell.z, whole) : ''
   return signs === '>' || signs === '~' ? signs + value : value + signs
 }
 
@@ -44,12 +50,12 @@ export function heatLayers({ chart, data, grid }: Figure, panel: ChartPanel): Sp
   const cellWidth = grid.width / (data.xLabels?.length ?? 1)
   const cellHeight = grid.height / (data.yLabels?.length ?? 1)
   // In all panels or in none.
-  const texts = data.panels.flatMap((each) => each.cells.map((cell) => cellText(chart, cell)))
+  const texts = data.panels.flatMap((each) => each.cells.map((cell) => cellText(chart, cell, scale)))
   const fits = texts.every((text) => textWidth(text, labelSize, font) <= cellWidth - 2) && cellHeight > labelSize
   const cells = panel.cells.map((cell) => {
     const isNumber = Number.isFinite(cell.z)
     const fill = isNumber ? heatColor(scale, theme, cell.z) : '#FFFFFF'
-    const text = cellText(chart, cell, fits)
+    const text = cellText(chart, cell, scale, fits)
     return { ...cell, z: isNumber ? cell.z : null, fill, text, ink: isDark(fill) ? '#FFFFFF' : ink }
   })
   const written = cells.filter(({ text }) => text !== '')

@@ -281,8 +281,8 @@ function colorStrip(scale: ColorScale, width: number, look: Look): { marks: obje
   const above = textWidth(scale.title, size, look.font) > width - 150 ? size + 2 : 0
   const height = above + size + 4
   const steps = 48
-  const low = shortNumber(scale.low)
-  const high = shortNumber(scale.high)
+  const low = shortNumber(scale.low, scale.whole)
+  const high = shortNumber(scale.high, scale.whole)
   const title = shorten(scale.title, width, size, look.font)
   const stripWidth = Math.min(120, width / 3)
   const titleWidth = textWidth(title, size, look.font)

@@ -190,3 +190,12 @@ it('a caption says that a censored time is too low', async () => {
   const censored = summary.map((row, i) => (i === 0 ? { ...row, flags: ['CENSORED=2'] } : row))
   expect((await drawChart(study, line, censored)).caption).toContain('1 of 12 values falls short of the true value')
 })
+
+it('a heat map does not round a share to the whole, in its cells or its legend', async () => {
+  const shares = sampleVariants(['A', 1, 0.667], ['A', 2, 0.9967], ['A', 3, 0.9999993])
+  const metrics = [{ name: 'wait', unit: '1', kind: 'success', doc: '' } as const]
+  const map: ChartSpec = { id: 'c', kind: 'heatmap', x: 'k', y: 'variant', z: 'wait' }
+  const { svg } = await drawChart({ ...shares.study, metrics }, map, shares.summary)
+  const numbers = textsOf(svg).filter((text) => text.startsWith('0.'))
+  expect(numbers.toSorted()).toEqual(['0.67', '0.67', '0.997', '0.999999', '0.999999'])
+})

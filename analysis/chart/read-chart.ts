@@ -231,6 +231,7 @@ function readHeatMap(study: StudyDescription, chart: ChartSpec, rows: readonly S
       low: smallest(values),
       high: largest(values),
       isLog,
+      ...(isShare(columns.metric(metric)) && { whole: unit.factor }),
     },
     rows,
     warnings:
