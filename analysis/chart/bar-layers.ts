@@ -1,6 +1,8 @@
 /** The Vega-Lite layers of bars and boxes. */
 import { groupBy } from '../group-by.ts'
-import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
+import type { ChartBox, ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
+import { positionsIn } from './in-view.ts'
+import type { AxisRange } from './scales.ts'
 import { styledFactors } from './series-styles.ts'
 import { type Figure, layer, type Spec } from './spec.ts'
 import { ink, isNearBlack, seriesFill } from './theme.ts'
@@ -54,8 +56,19 @@ export function barLayers(figure: Figure, panel: ChartPanel, intervals: readonly
   return all
 }
 
+/** The least height at which a box shows the fill of its series, in points. */
+const flatHeight = 3
+
 /** Boxes from quartile to quartile with the median across, whiskers, and a ring for each run beyond them. */
-export function boxLayers(data: ChartData, panel: ChartPanel): Spec[] {
+export function boxLayers(figure: Figure, panel: ChartPanel, range: AxisRange): Spec[] {
+  const { data } = figure
+  const at = positionsIn(figure, range)
+  const heightOf = ({ x, series, lowQuartile, highQuartile }: ChartBox): number =>
+    at({ x, series, y: lowQuartile })[1] - at({ x, series, y: highQuartile })[1]
+  // The median would cover the fill of such a box, so it is drawn as a strip of that fill.
+  const flat = panel.boxes.filter((box) => data.series.length > 1 && heightOf(box) < flatHeight)
+  const tall = panel.boxes.filter((box) => !flat.includes(box))
+  const strip = { stroke: ink, strokeWidth: 0.4, yOffset: -flatHeight / 2, y2Offset: flatHeight / 2 }
   const offset = sideBySide(data)
   const black = { color: { value: ink } }
   const span = (y: string, y2: string): Spec => ({
@@ -75,9 +88,10 @@ export function boxLayers(data: ChartData, panel: ChartPanel): Spec[] {
   return [
     layer('rule', { strokeWidth: 0.7 }, panel.boxes, { ...span('lowWhisker', 'highWhisker'), ...black }),
     ...ends,
-    layer('bar', { stroke: ink, strokeWidth: 0.6 }, panel.boxes, span('lowQuartile', 'highQuartile')),
+    layer('bar', { stroke: ink, strokeWidth: 0.6 }, tall, span('lowQuartile', 'highQuartile')),
     // A bar without height is a line as wide as the box.
-    layer('bar', { stroke: ink, strokeWidth: 1.6, fill: ink }, panel.boxes, { ...span('median', 'median'), ...black }),
+    layer('bar', { stroke: ink, strokeWidth: 1.6, fill: ink }, tall, { ...span('median', 'median'), ...black }),
+    ...(flat.length > 0 ? [layer('bar', strip, flat, span('median', 'median'))] : []),
     { data: { values: outliers }, mark: ring, encoding: { ...offset, ...black } },
   ]
 }

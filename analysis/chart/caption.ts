@@ -366,7 +366,8 @@ function replicationSentence(study: StudyDescription, chart: ChartSpec, data: Ch
   const of = replications(study, chart, runs)
   const windows = intervals.length > 0 ? ` in windows of ${intervals.join(' or ')}` : ''
   if (kind === 'timeseries') return `Means of ${of}${windows}${withBand('pointwise confidence intervals')}`
-  if (kind === 'box') return `${each} shows the quartiles of ${of}; whiskers reach the last within 1.5 IQR.`
+  const ofFlat = data.series.length > 1 ? ' Any box too flat to see is drawn as a strip at its median.' : ''
+  if (kind === 'box') return `${each} shows the quartiles of ${of}; whiskers reach the last within 1.5 IQR.${ofFlat}`
   return `${each} shows ${of}${withBand(data.errorBars ? 'confidence intervals' : 'confidence bands')}`
 }
 

@@ -164,7 +164,7 @@ export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spe
     const bars = barLayers(figure, panel, points.filter(isWide), offset(0).encoding)
     return [...bars, ...cutBarLayers(figure, panel, range), ...above, ...arrowLayers(figure, panel, range, offset)]
   }
-  if (chart.kind === 'box') return [...boxLayers(data, panel), ...above]
+  if (chart.kind === 'box') return [...boxLayers(figure, panel, range), ...above]
   if (isFilled(chart, data)) return [...histogramLayers(chart, panel, range), ...measured.below, ...above]
   const markers = markersOf(figure, { ...panel, points }, range, hasLine(chart))
   // A series with a style of its own is the one to be seen, so it lies on top.

@@ -199,3 +199,13 @@ it('a heat map does not round a share to the whole, in its cells or its legend',
   const numbers = textsOf(svg).filter((text) => text.startsWith('0.'))
   expect(numbers.toSorted()).toEqual(['0.67', '0.67', '0.997', '0.999999', '0.999999'])
 })
+
+it('a flat box is a strip in the fill of its series', async () => {
+  const flat = sampleVariants(['A', 1, 100], ['B', 1, 200])
+  const { svg } = await drawChart(flat.study, { ...line, kind: 'box' }, flat.summary, flat.sources)
+  const strips = readPicture(svg).items.filter(({ points }) => {
+    const ys = points.map(([, y]) => y)
+    return points.length >= 4 && Math.abs(Math.max(...ys) - Math.min(...ys) - 3) < 0.02
+  })
+  expect(new Set(strips.map(({ attributes }) => attributes['fill'])).size).toBe(2)
+})
