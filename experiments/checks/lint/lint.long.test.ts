@@ -217,6 +217,8 @@ run: { warmUp: 10s, horizon: 60s, replications: 5 }
     expect(found(0.1, 1, 1.1, 1.2)).toEqual([])
     // No effect worth the name, and known so.
     expect(found(0.04, 1, 1.001, 1.002)).toEqual([])
+    // Equal up to rounding.
+    expect(found(0.4, 0.3, 0.1 + 0.2, 0.3)).toEqual([])
     // No effect, and not known: until the interval is 5 % of the mean.
     expect(found(0.4, 1, 1.001, 1.002)).toEqual([expect.stringMatching(/about 480 replications/)])
   })

@@ -262,7 +262,9 @@ function along({ description }: Study, factor: string, rows: readonly SummaryRow
     const { metric, unit, replications, confidence } = line[0]!
     const mean = (of: (row: SummaryRow) => number): number => line.reduce((sum, row) => sum + of(row), 0) / line.length
     const estimates = line.map(({ estimate }) => estimate)
-    const range = largest(estimates) - smallest(estimates)
+    const spread = largest(estimates) - smallest(estimates)
+    // Means that differ only by rounding are equal.
+    const range = spread > 1e-9 * Math.abs(estimates[0]!) ? spread : 0
     const halfWidth = mean(({ low, high }) => (high - low) / 2)
     // Intervals of half the range no longer meet.
     const enough = Math.max(range / 2, tight * Math.abs(mean(({ estimate }) => estimate)))
