@@ -3,7 +3,7 @@
  * in order not to misread the figure. The model, run length, seed and the methods of the intervals are in `methods/`.
  */
 import type { PlainValue, StudyDescription } from '../record.ts'
-import { doubtsInWords, unansweredOf } from '../doubts.ts'
+import { doubtsInWords, isTooLow, unansweredOf } from '../doubts.ts'
 import { largest, smallest } from '../../models/framework/values/extremes.ts'
 import { list } from '../methods/words.ts'
 import { states } from '../state.ts'
@@ -139,7 +139,9 @@ function doubtSentences({ doubts }: ChartSpec, rows: readonly ChartRow[]): strin
     .map((state) => [state, found.filter((one) => one === state).length] as const)
     .filter(([, n]) => n > 0)
     .map(([state, n], i) => `${n}${i === 0 ? ` of ${rows.length} values` : ''} ${n === 1 ? 'is' : 'are'} ${state}`)
-  const stated = rows.map((row) => ({ ...row, flags: visibleFlags(row).filter((flag) => besideStates.test(flag)) }))
+  const isStated = (row: ChartRow, flag: string): boolean =>
+    besideStates.test(flag) || (flag.startsWith('CENSORED') && isTooLow(row) && !isUnbounded(row))
+  const stated = rows.map((row) => ({ ...row, flags: visibleFlags(row).filter((flag) => isStated(row, flag)) }))
   return [...(clauses.length === 0 ? [] : [`${list(clauses)}.`]), ...doubtsInWords(stated)]
 }
 
@@ -191,7 +193,14 @@ function subjectSentences(study: StudyDescription, chart: ChartSpec): string[] {
   const isName = title !== undefined && /^[^\s.:]+(?: [^\s.:]+)?$/.test(title)
   const named = isName && !axes.toLowerCase().includes(title.toLowerCase()) ? `${title}: ${axes}` : withCapital(axes)
   const subject = sentence(caption ?? (isName ? named : (title ?? named)))
-  return [subject, ...whereSentence(study, chart, subject), ...(study.doubts ?? [])]
+  return [subject, ...whereSentence(study, chart, subject), ...(study.doubts ?? []).map(withoutAdvice)]
+}
+
+/** A doubt about a study states its fact in the first sentence, and may end with the number of its design points. */
+function withoutAdvice(doubt: string): string {
+  const [fact = ''] = doubt.split(/(?<=\.)\s+(?=[A-Z(])/)
+  const [points = ''] = / \(At \d+ of \d+ design points\.\)$/.exec(doubt) ?? []
+  return fact + points
 }
 
 /** A factor or metric as the chart calls it under `names`, or else by its label. */
@@ -357,7 +366,8 @@ function replicationSentence(study: StudyDescription, chart: ChartSpec, data: Ch
   const of = replications(study, chart, runs)
   const windows = intervals.length > 0 ? ` in windows of ${intervals.join(' or ')}` : ''
   if (kind === 'timeseries') return `Means of ${of}${windows}${withBand('pointwise confidence intervals')}`
-  if (kind === 'box') return `${each} shows the quartiles of ${of}; whiskers reach the last within 1.5 IQR.`
+  const ofFlat = data.series.length > 1 ? ' Any box too flat to see is drawn as a strip at its median.' : ''
+  if (kind === 'box') return `${each} shows the quartiles of ${of}; whiskers reach the last within 1.5 IQR.${ofFlat}`
   return `${each} shows ${of}${withBand(data.errorBars ? 'confidence intervals' : 'confidence bands')}`
 }
 

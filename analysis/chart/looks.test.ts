@@ -185,3 +185,27 @@ it('keeps a flat curve off the end of a log axis', async () => {
   const { svg } = await drawChart(flat.study, { ...line, yScale: 'log', band: 'none', xTicks: [1] }, flat.summary)
   expect(textsOf(svg)).toContain('2')
 })
+
+it('a caption says that a censored time is too low', async () => {
+  const censored = summary.map((row, i) => (i === 0 ? { ...row, flags: ['CENSORED=2'] } : row))
+  expect((await drawChart(study, line, censored)).caption).toContain('1 of 12 values falls short of the true value')
+})
+
+it('a heat map does not round a share to the whole, in its cells or its legend', async () => {
+  const shares = sampleVariants(['A', 1, 0.667], ['A', 2, 0.9967], ['A', 3, 0.9999993])
+  const metrics = [{ name: 'wait', unit: '1', kind: 'success', doc: '' } as const]
+  const map: ChartSpec = { id: 'c', kind: 'heatmap', x: 'k', y: 'variant', z: 'wait' }
+  const { svg } = await drawChart({ ...shares.study, metrics }, map, shares.summary)
+  const numbers = textsOf(svg).filter((text) => text.startsWith('0.'))
+  expect(numbers.toSorted()).toEqual(['0.67', '0.67', '0.997', '0.999999', '0.999999'])
+})
+
+it('a flat box is a strip in the fill of its series', async () => {
+  const flat = sampleVariants(['A', 1, 100], ['B', 1, 200])
+  const { svg } = await drawChart(flat.study, { ...line, kind: 'box' }, flat.summary, flat.sources)
+  const strips = readPicture(svg).items.filter(({ points }) => {
+    const ys = points.map(([, y]) => y)
+    return points.length >= 4 && Math.abs(Math.max(...ys) - Math.min(...ys) - 3) < 0.02
+  })
+  expect(new Set(strips.map(({ attributes }) => attributes['fill'])).size).toBe(2)
+})

@@ -23,7 +23,24 @@ const flagged = (variant: string, ...flags: string[]): Results => ({
   summary: two.summary.map((row) => (row.factors['variant'] === variant ? { ...row, flags } : row)),
 })
 
+/** Success rates of the variants A and B, each with the half-width 0.001. */
+function successRates(...rates: readonly (readonly [estimate: number, ...flags: string[]])[]): Results {
+  const metrics = [{ name: 'wait', unit: '1', kind: 'success', best: 'largest', doc: '' } as const]
+  const summary = two.summary
+    .filter(({ metric }) => metric === 'wait')
+    .map((row, i) => {
+      const [estimate, ...flags] = rates[i]!
+      return { ...row, unit: '1', estimate, low: estimate - 0.001, high: estimate + 0.001, flags }
+    })
+  return { study: { ...two.study, metrics }, summary, sources: { runs: () => [] } }
+}
+
 describe('a table', () => {
+  it('gives the bounds that the terminal gives: of a censored time, and of a rare share', () => {
+    expect(tableTexts(read(flagged('B', 'CENSORED=2'))).markdown).toContain('| more than 4.00 ± 0.10<sup>')
+    expect(tableTexts(read(successRates([0.9], [0.99953, 'FEW-EVENTS']))).markdown).toContain(' (at least 99) |')
+  })
+
   it('has the digits of its intervals, a dash for no design point, and a variant without x in each row', () => {
     const { markdown } = tableTexts(read(sampleVariants(['A', 1, 2.3456], ['B', 2, 4], ['C', '', 3])))
     expect(markdown).toContain('| 1 | **2.35** ± 0.10 | – | 3.00 ± 0.10 |\n| 2 | – | 4.00 ± 0.10 | **3.00** ± 0.10 |')
@@ -39,6 +56,12 @@ describe('a table', () => {
     expect(markdown).toMatch(
       /\| 2.00 ± 0.10 \(37 % fail\)<sup>a,b<\/sup>.*a<\/sup> This value comes from runs too short.*b<\/sup> Without the runs that failed/s,
     )
+  })
+
+  it.each(['', ' (At 1 of 2 design points.)'])('states a doubt about its study without the advice%s', (points) => {
+    const fact = 'The default warm-up of 20s hides the peak of clients.rate at 9.904s.'
+    const study = { ...two.study, doubts: [`${fact} Give a --warm-up that ends before it.${points}`] }
+    expect(read({ ...two, study }).method).toContain(`${fact}${points} Means of`)
   })
 
   it('keeps names as text, and sets formulas', () => {
@@ -72,6 +95,27 @@ describe('the best value of a table', () => {
     expect(bold(two, { y: ['wait', 'cost'] })).toEqual(['A'])
     expect(bold({ ...two, study: { ...two.study, metrics } })).toEqual(['B'])
     expect(bold(two, { baseline: { variant: 'A' } })).toEqual(['A'])
+  })
+
+  it('is no cost of a design point with many failures, but may be its gain', () => {
+    const withCost = (best: 'smallest' | 'largest', failing: string): unknown[] => {
+      const summary = two.summary.map((row) =>
+        row.factors['variant'] === failing && row.metric === 'wait' ? { ...row, flags: ['UNANSWERED=0.96'] } : row,
+      )
+      const metrics = two.study.metrics.map((metric) => ({ ...metric, best }))
+      return bold({ ...two, summary, study: { ...two.study, metrics } }, { y: 'cost' })
+    }
+    expect([withCost('smallest', 'A'), withCost('smallest', 'B'), withCost('largest', 'B')]).toEqual([[], ['A'], ['B']])
+  })
+
+  it.each([
+    [0.95, 0.9995, 'FEW-EVENTS', ['B']],
+    [0.995, 0.9995, 'FEW-EVENTS', []],
+    [0.5, 0.9, 'FEW-EVENTS', []],
+    [0.995, 1, 'AT-LEAST=0.9999', ['B']],
+    [0.9, 1, 'AT-LEAST=0.74', []],
+  ])('is judged by its bound if it has few events: of %f and %f with %s it is %j', (rival, rate, flag, best) => {
+    expect(bold(successRates([rival], [rate, flag]))).toEqual(best)
   })
 
   it('uses pairs of runs where it has them, and is none in a tie', () => {
