@@ -12,7 +12,6 @@ it.each([
   ['CENSORED=3 OVERLOADED=3', 'overloaded'],
   ['UNSTABLE LAW=2', 'overloaded'],
   ['LAW=2', 'invalid'],
-  ['CENSORED=2 LAW=2', 'invalid'],
   ['AMONG-FAILURES LAW=2', 'invalid'],
   ['SHORT LAW=1 COARSE', 'invalid'],
   ['OVERLOADED MISTAKE=3', 'invalid'],

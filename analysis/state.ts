@@ -59,7 +59,7 @@ export function stateOf(row: Flagged): State {
   if (Number.isNaN(row.estimate)) for (const name of ['MISSING', 'FEW-REPLICATIONS']) names.delete(name)
   const state = states.findLast((one) => one !== 'measured' && flagsOf[one].some((name) => names.has(name)))
   // A run that is too short or overloaded breaks the operational laws for that reason alone.
-  const explainsLaw = ['UNSTABLE', 'OVERLOADED', 'SHORT'].some((name) => names.has(name))
+  const explainsLaw = ['UNSTABLE', 'OVERLOADED', 'SHORT', 'CENSORED'].some((name) => names.has(name))
   return names.has('LAW') && !explainsLaw ? 'invalid' : (state ?? 'measured')
 }
 
