@@ -138,8 +138,9 @@ export function importDoubts(
     return wanted > 0.8 * full && capacity > 1.05 * full
   })
   return [
-    capacities.length > 0 &&
-      `${capacities.join(' ')} If you know that a service has spare capacity, remove it from imported.unmeasured.`,
+    ...capacities.map(
+      (text) => `${text} If you know that a service has spare capacity, remove it from imported.unmeasured.`,
+    ),
     respread.length > 0 &&
       `${unevenText(respread.map(({ part }) => part))} Even out the real load, or import again and keep the copies. If you know better, remove it from imported.uneven.`,
     crowded.length > 0 &&
