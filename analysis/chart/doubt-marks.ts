@@ -26,7 +26,7 @@ import { darker, ink, markerRadius, seriesStyle } from './theme.ts'
 const visible = 0.01
 
 /** Above this share, more answers are failed or wrong than lie beyond a p99. Tables flag a mean from there on too. */
-const manyFailures = 0.01
+export const manyFailures = 0.01
 
 /** Each mark with its outline within a square from -1 to 1, its sign in a heat map, and its words. */
 export const doubtMarks = {

@@ -21,7 +21,7 @@ import { tableCaption } from '../caption.ts'
 import { type ChartRow, isUnbounded } from '../chart-data.ts'
 import type { ChartSpec } from '../chart-spec.ts'
 import { yMetrics } from '../check-chart.ts'
-import { failuresIn, stateIn } from '../doubt-marks.ts'
+import { failuresIn, manyFailures, stateIn } from '../doubt-marks.ts'
 import { pairingOf } from '../paired-runs.ts'
 import { chartRows, readable } from '../read-chart.ts'
 import { StudyColumns } from '../study-columns.ts'
@@ -102,7 +102,7 @@ export function readTable(
   const selections = columns.selections([''])
   const isByColumn =
     selections.length === 1 || isVariant(study, chart.x) || Object.hasOwn(chart.baseline ?? {}, chart.x)
-  const failing = estimates.filter((row) => failuresIn([row]).hasFailures).map(({ point }) => point)
+  const failing = estimates.filter((row) => showsFailures(study, row)).map(({ point }) => point)
   const blocks = yMetrics(chart).map((name) => {
     const mine = rows.filter(({ metric }) => metric === name)
     const grid = columns.levels(chart.x).map((level) =>
@@ -200,4 +200,10 @@ function inUnit(
   ).replaceAll('-', '−')
   const [value = ''] = text.split(/ [±(]/)
   return { row, value, rest: text.slice(value.length) }
+}
+
+/** Whether a row says that many requests fail at its design point: a latency by its flags, a success rate by its value. */
+function showsFailures({ metrics }: StudyDescription, row: SummaryRow): boolean {
+  const isSuccess = metrics.some(({ name, kind }) => name === row.metric && kind === 'success')
+  return isSuccess ? 1 - row.estimate > manyFailures : failuresIn([row]).hasFailures === true
 }

@@ -108,6 +108,16 @@ describe('the best value of a table', () => {
     expect([withCost('smallest', 'A'), withCost('smallest', 'B'), withCost('largest', 'B')]).toEqual([[], ['A'], ['B']])
   })
 
+  it('is no cost of a design point with a low success rate, also if no latency is measured', () => {
+    const withSuccess = (rate: number): unknown[] => {
+      const rates = successRates([rate], [1])
+      const summary = [...rates.summary, ...two.summary.filter(({ metric }) => metric === 'cost')]
+      const cost = { ...two.study.metrics.find(({ name }) => name === 'cost')!, best: 'smallest' } as const
+      return bold({ ...two, summary, study: { ...two.study, metrics: [...rates.study.metrics, cost] } }, { y: 'cost' })
+    }
+    expect([withSuccess(0.63), withSuccess(0.999)]).toEqual([[], ['A']])
+  })
+
   it.each([
     [0.95, 0.9995, 'FEW-EVENTS', ['B']],
     [0.995, 0.9995, 'FEW-EVENTS', []],

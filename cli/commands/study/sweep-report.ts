@@ -100,7 +100,6 @@ export function reportSweep(result: SweepResult, asked: Study | VariantStudy): v
     const advisesLength = !lacksUnit(one)
     const found = lintSummary(one, own.out, own.summary, own.overloaded)
       .filter(({ code }) => advisesLength || code !== missedTheoryRule.code)
-      .filter(({ text }) => own.description.doubts?.some((doubt) => doubt.startsWith(text)) !== true)
       .map(({ text, why }) => `${text} ${why}`)
     for (const text of [...(own === result ? [] : own.warnings), ...found]) warn(ofVariant(one, text))
     if (own.hint === undefined || !advisesLength) continue
