@@ -1,10 +1,7 @@
 import { expect, it } from 'vitest'
-import { takeFiles } from '../../models/framework/parameters/data/input-texts.ts'
-import rpc from '../../models/rpc/retries/model.ts'
 import { lintStudy } from '../checks/lint/lint.ts'
-import { missedByDefault, studyDoubts } from './doubts.ts'
+import { studyDoubts } from './doubts.ts'
 import { parseStudy } from './files/load-study.ts'
-import { studyOfRun } from './run-settings/single-run.ts'
 
 const studyOf = (keys: object) =>
   parseStudy({ name: 'test', file: 'test.yaml' }, JSON.stringify({ model: 'rpc/retries', title: 'Test', ...keys }))
@@ -14,6 +11,7 @@ const crashAt = (at: string) => ({ latency: '1ms', faults: [{ kind: 'crash', rol
 it.each([
   [{ fix: { outageStart: '5s', outageLength: '5s' } }, 'hides the outage at 5s'],
   [{ fix: { outageStart: '1h', outageLength: '5s' } }, 'before the outage at 1h'],
+  [{ fix: { outageLength: '5s' } }, 'in the study, of 0.'],
   [{ network: crashAt('5s') }, 'hides the crash fault of the network at 5s'],
 ])('doubts a default run of a main model that misses a fault: %j', async (keys, text) => {
   expect(studyDoubts(await studyOf(keys))).toEqual([expect.stringContaining(text)])
@@ -27,14 +25,6 @@ it.each([
   expect(studyDoubts(await studyOf(keys))).toEqual([])
 })
 
-it('doubts a default run that outlasts its log of arrivals', () => {
-  const log = 'short-log.csv@fedcba9876543210'
-  takeFiles({ [log]: '0\n30\n40\n41\n60' })
-  const { values } = studyOfRun({ model: rpc }, { parameters: { callRate: `trace(${log})` } })
-  expect(missedByDefault(rpc, values, {})).toContainEqual(expect.stringContaining('The log of callRate ends at 1min'))
-  expect(missedByDefault(rpc, values, { warmUp: 0, horizon: 600 })).toEqual([])
-})
-
 it('warns if the horizon cuts off a fault whose length is varied', async () => {
   const found = async (keys: object) =>
     lintStudy(await studyOf({ run: { warmUp: '0s', horizon: '30s' }, ...keys }), 'no-results')
@@ -43,4 +33,6 @@ it('warns if the horizon cuts off a fault whose length is varied', async () => {
   expect(await found({ vary: { outageLength: ['5s', '40s'] } })).toEqual([expect.stringContaining('lasts until 40s')])
   expect(await found({ vary: { outageLength: ['5s', '20s'] } })).toEqual([])
   expect(await found({ fix: { outageLength: '1h' }, vary: { attempts: [1, 2] } })).toEqual([])
+  const faults = ['1s', '1min'].map((length) => ({ kind: 'crash', role: 'server', at: '5s', for: length }))
+  expect(await found({ network: { latency: '1ms', faults } })).toEqual([])
 })

@@ -123,18 +123,9 @@ export function faultEpisodes(model: Model, resolved: Values): Episode[] {
   return outage === undefined ? ofFaults : [...ofFaults, { what: `the outage at ${time(outage.from)}`, ...outage }]
 }
 
-/** Share of a run that may be left when a log has ended: the last requests take their time. */
-const restOfRun = 0.2
-
-/** A message if the value of a parameter is a log of arrivals that ends long before the horizon. */
-export function endedLog(name: string, value: unknown, horizon: number): string | undefined {
-  if (!isPattern(value) || horizon === Infinity || value.end >= (1 - restOfRun) * horizon) return undefined
-  return `The log of ${name} ends at ${time(value.end)} and arrivals stop, but the run lasts until ${time(horizon)}, so rates and utilisations are too low. Give a shorter horizon.`
-}
-
 /**
- * A message for each fault or change of load that the default warm-up or horizon hides, and for each log that the
- * default horizon outlasts. A warm-up or horizon that the user has stated is deliberate, and is not reported.
+ * A message for each fault or change of load that the default warm-up or horizon hides. A warm-up or horizon that the
+ * user has stated is deliberate, and is not reported.
  */
 export function missedByDefault(model: Model, values: Assignment, stated: Partial<Window>): string[] {
   const resolved = resolvedPoint(model, values)
@@ -161,15 +152,12 @@ export function missedByDefault(model: Model, values: Assignment, stated: Partia
   ]
   return [
     ...(stated.warmUp === undefined ? early : []).map(
-      ({ what }) =>
-        `The default warm-up of ${time(window.warmUp)} hides ${what}. Give a --warm-up, or a warmUp under "run" in the study, that ends before it.`,
+      ({ what, from }) =>
+        `The default warm-up of ${time(window.warmUp)} hides ${what}. Give a --warm-up, or a warmUp under "run" in the study, ${from > 0 ? 'that ends before it' : 'of 0'}.`,
     ),
     ...(stated.horizon === undefined ? late : []).map(
       (when) =>
         `The default run ends at ${time(window.horizon)}, ${when}. Give a --horizon, or a horizon under "run" in the study, that includes it.`,
-    ),
-    ...(stated.horizon === undefined ? loadsIn(resolved) : []).flatMap(
-      ([name, value]) => endedLog(name, value, window.horizon) ?? [],
     ),
   ]
 }

@@ -5,13 +5,15 @@ import { isChanging, mostClients } from '../../../models/framework/parameters/ar
 import { roundedQuantity } from '../../../models/framework/values/quantity.ts'
 import { resolvedPoint } from '../../../models/framework/model/resolve.ts'
 import type { SingleRunStudy } from '../../study/run-settings/single-run.ts'
-import { endedLog, faultEpisodes } from '../../study/doubts.ts'
+import { faultEpisodes } from '../../study/doubts.ts'
 import type { Study } from '../../study/study.ts'
 import { pathOf } from './idle-rules.ts'
 import type { LintRule } from './rule.ts'
 import { loadsIn } from '../../../models/framework/parameters/widened.ts'
 
 const code = 'load-length'
+/** Share of a run that may be left when a log has ended: the last requests take their time. */
+const restOfRun = 0.2
 
 /** A warning for each parameter whose load profile or log is too short or too long for the horizon. */
 function found(
@@ -21,9 +23,7 @@ function found(
 ): { name: string; text: string }[] {
   if (horizon === Infinity) return []
   return loadsIn(resolvedPoint(model, values)).flatMap(([name, value]) => {
-    const text = isPattern(value)
-      ? (endedLog(name, value, horizon) ?? warningOf(name, value, horizon))
-      : ofPopulation(name, value, horizon)
+    const text = isPattern(value) ? warningOf(name, value, horizon) : ofPopulation(name, value, horizon)
     return text === undefined ? [] : [{ name, text }]
   })
 }
@@ -46,7 +46,9 @@ const time = (seconds: number): string => roundedQuantity(seconds, 's', 4)
 /** The warning, if any, for an arrival pattern. Its specified rates end at `saidUntil`, s. */
 function warningOf(name: string, pattern: ArrivalPattern, horizon: number): string | undefined {
   const rate = (perSecond: number): string => roundedQuantity(perSecond, '1/s')
-  const { saidUntil = Infinity, rates, isDrawn = false } = pattern
+  const { end, saidUntil = Infinity, rates, isDrawn = false } = pattern
+  if (end < (1 - restOfRun) * horizon)
+    return `The log of ${name} ends at ${time(end)} and arrivals stop, but the run lasts until ${time(horizon)}: shorten the horizon, or rates and utilisations are too low.`
   if (saidUntil < horizon) {
     const after = rates.period < Infinity ? 'repeats' : 'stays at its last rate'
     return `${name} is defined for ${time(saidUntil)} and then ${after}, because the run lasts until ${time(horizon)}: add "repeat" or "hold" at its end, or shorten the horizon.`
@@ -65,9 +67,11 @@ export function loadLengthInRun({ model, values, description, accepted = [] }: S
 
 /** A warning if the run cuts off a fault whose length the study varies. The curve would bend there for that reason alone. */
 function cutFault({ model, points, description: { horizon } }: Study): string | undefined {
-  const episodes = points.flatMap((point) => faultEpisodes(model, resolvedPoint(model, point)))
+  const episodes = points.flatMap((point) =>
+    faultEpisodes(model, resolvedPoint(model, point)).map((episode, index) => ({ ...episode, index })),
+  )
   const ending = episodes.filter(({ from, to }) => from < horizon && to < Infinity)
-  const cut = [...groupBy(ending, ({ what }) => what).values()]
+  const cut = [...groupBy(ending, ({ index, what }) => `${index} ${what}`).values()]
     .flatMap((same) => (same.some(({ to }) => to !== same[0]!.to) ? same : []))
     .findLast(({ to }) => to > horizon)
   return cut && `The run ends at ${time(horizon)}, but ${cut.what} lasts until ${time(cut.to)}: use a longer horizon.`
