@@ -19,16 +19,20 @@ export interface ProcessorSharingOptions {
 
 const known: OptionNames<ProcessorSharingOptions> = { name: true, cores: true, limit: true }
 
-/** The object of a job is reused once the job has completed. */
-interface Job extends Finishing {
+/**
+ * The object of a job is reused once the job has completed. It is not a literal, because V8 would then allocate each
+ * callback in the old generation too: see docs/decisions/0011.
+ */
+class Job implements Finishing {
+  number = 0
   /** Its service demand, seconds. */
-  work: number
+  work = NaN
   /** When it came, seconds. */
-  since: number
+  since = NaN
   /** When it had its first share, seconds. */
-  admittedAt: number
-  onDone: (() => void) | undefined
-  nextUnused: Job | undefined
+  admittedAt = NaN
+  onDone: (() => void) | undefined = undefined
+  nextUnused: Job | undefined = undefined
 }
 
 /** A process's wait for its work to be done. */
@@ -145,7 +149,7 @@ export class ProcessorSharing {
 
   /** @internal Implements `serve`. */
   start(work: number, onDone: () => void): Job {
-    const job = this.unused ?? { work: NaN, number: 0, since: NaN, admittedAt: NaN, onDone, nextUnused: undefined }
+    const job = this.unused ?? new Job()
     this.unused = job.nextUnused
     job.work = work
     job.number = this.started++
@@ -241,6 +245,8 @@ export class ProcessorSharing {
     this.leave()
     this.changed()
     job.onDone!()
+    // An unused job would otherwise keep its callback in memory, and with it the whole request.
+    job.onDone = undefined
     job.nextUnused = this.unused
     this.unused = job
   }
