@@ -3,6 +3,7 @@
  * true value is never there, so clipping an interval keeps its coverage. Only what is shown is clipped, and no CSV file.
  */
 import { largest, smallest } from '../models/framework/values/extremes.ts'
+import { groupBy } from './group-by.ts'
 import { isShare } from './metric-kind.ts'
 import type { MetricDescription, RunRecord } from './record.ts'
 import type { SummaryRow } from './summary.ts'
@@ -41,11 +42,13 @@ export function limitsOfRows(
   runs?: () => readonly Pick<RunRecord, 'responses'>[],
 ): (metric: string) => Limits {
   const known = new Map<string, Limits>()
+  const declaredOf = new Map(metrics.map((metric) => [metric.name, metric]))
+  const rowsOf = groupBy(rows, ({ metric }) => metric)
   const find = (name: string): Limits => {
-    const declared: Partial<MetricDescription> = metrics.find((one) => one.name === name) ?? {}
+    const declared: Partial<MetricDescription> = declaredOf.get(name) ?? {}
     const isOpen = runs === undefined && !isShare(declared) && declared.quantile === undefined
     const metric = isOpen ? { min: -Infinity, ...declared } : declared
-    const metricRows = rows.filter((row) => row.metric === name)
+    const metricRows = rowsOf.get(name) ?? []
     const estimates = metricRows.map(({ estimate }) => estimate)
     const limits = limitsOfMetric(metric, estimates)
     if (metricRows.every((row) => crossed(limits, row).length === 0)) return limits

@@ -12,16 +12,19 @@ import { flagSeparator } from './summary-text.ts'
  */
 export function estimatesText({ factors, metrics }: StudyDescription, summary: readonly SummaryRow[]): string {
   const estimates = summary.filter(({ method }) => method !== 'theory')
-  const rows = [...groupBy(estimates, ({ point }) => point)].map(([point, ofPoint]) => [
-    ofPoint[0]!.study,
-    point,
-    ...factors.map(({ name }) => ofPoint[0]!.factors[name] ?? null),
-    ...metrics.flatMap(({ name }) => {
-      const { estimate = NaN, low = NaN, high = NaN, flags = [] } = ofPoint.find(({ metric }) => metric === name) ?? {}
-      return [estimate, low, high, flags.join(flagSeparator)]
-    }),
-    largest(ofPoint.map(({ replications }) => replications)),
-  ])
+  const rows = [...groupBy(estimates, ({ point }) => point)].map(([point, ofPoint]) => {
+    const ofMetric = groupBy(ofPoint, ({ metric }) => metric)
+    return [
+      ofPoint[0]!.study,
+      point,
+      ...factors.map(({ name }) => ofPoint[0]!.factors[name] ?? null),
+      ...metrics.flatMap(({ name }) => {
+        const { estimate = NaN, low = NaN, high = NaN, flags = [] } = ofMetric.get(name)?.[0] ?? {}
+        return [estimate, low, high, flags.join(flagSeparator)]
+      }),
+      largest(ofPoint.map(({ replications }) => replications)),
+    ]
+  })
   const ofMetrics = metrics.flatMap(({ name }) => [name, `${name}_low`, `${name}_high`, `${name}_flags`])
   return csvText(['study', 'point', ...factors.map(({ name }) => name), ...ofMetrics, 'replications'], rows)
 }

@@ -82,10 +82,9 @@ function parseRun(
     const cell = cells[columnsBeforeParameters.length + index] ?? ''
     return [parameter, factors.get(parameter)?.(cell, where) ?? plainValue(cell)] as const
   })
+  const columnOf = new Map(studyColumns.map((metric, index) => [metric, firstMetric + index]))
   const responses = study.metrics.map((metric) => {
-    const index = studyColumns.includes(metric)
-      ? firstMetric + studyColumns.indexOf(metric)
-      : runColumns(study).indexOf(metric.name)
+    const index = columnOf.get(metric) ?? runColumns(study).indexOf(metric.name)
     const value = number(index, metric.name)
     return [metric.name, Number.isNaN(value) ? null : value] as const
   })

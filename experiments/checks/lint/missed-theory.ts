@@ -104,8 +104,12 @@ export function missedFormulas(
   if (!hasFormulas(study.model) || made.real === true || !isSame) return undefined
   const added = made === study.description ? made.added : addedSince(study.model, made)
   const points = new Map(study.points.map((parameters) => [pointId(parameters, added), parameters]))
-  const formulasOf = ({ point }: SummaryRow): Formulas | undefined =>
-    points.has(point) ? formulasAt(study, points.get(point)!) : undefined
+  // `formulasAt` reads the names of all metrics, so it is called once for a design point, and not for each of its rows.
+  const solved = new Map<string, Formulas | undefined>()
+  const formulasOf = ({ point }: SummaryRow): Formulas | undefined => {
+    if (!solved.has(point) && points.has(point)) solved.set(point, formulasAt(study, points.get(point)!))
+    return solved.get(point)
+  }
   const valueOf = (row: SummaryRow): Formulas['values'][string] | undefined => formulasOf(row)?.values[row.metric]
   const rows = missed(summary, valueOf)
   const [first] = rows

@@ -377,10 +377,13 @@ export function controlHint(study: PlannedStudy, { description, runs }: Findings
   const points = spread(pointsOf(study), 20).filter(({ id }) => (ofPoint.get(id)?.length ?? 0) >= least.runs)
   if (points.length === 0) return undefined
   const names = chosenControls(study, study.points, study.rules.replications)
+  const solved = points.map(({ id, parameters }) => {
+    const { values } = formulasAt(study, parameters)!
+    const controls = names.flatMap((name) => (values[name]?.isControl ? { name, expected: values[name].value } : []))
+    return { id, values, controls }
+  })
   const gainOf = (metric: MetricDescription): number => {
-    const gains = points.flatMap(({ id, parameters }) => {
-      const { values } = formulasAt(study, parameters)!
-      const controls = names.flatMap((name) => (values[name]?.isControl ? { name, expected: values[name].value } : []))
+    const gains = solved.flatMap(({ id, values, controls }) => {
       const plain = estimateMetric(metric, ofPoint.get(id)!, confidence)
       const isWanted = replicationRule !== undefined || width(plain) > 2 * narrow * Math.abs(plain.estimate)
       if (!isWanted || values[metric.name]?.isExact === true) return []
