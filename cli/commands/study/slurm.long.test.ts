@@ -9,6 +9,15 @@ const queue = ({ env }: SlurmServer): string =>
   spawnSync('squeue', ['--noheader', '--states=PENDING,RUNNING'], { env: { ...process.env, ...env }, encoding: 'utf8' })
     .stdout
 
+/** Kills a task that has written results: their name has the number of its process. */
+function killTask(folder: string): void {
+  const [, pid] = /^results\.\d+\.[\w-]+\.(\d+)\./m.exec(readdirSync(folder).join('\n'))!
+  process.kill(Number(pid), 'SIGKILL')
+}
+
+/** Takes most of a minute, so that it is still running when a test stops it. */
+const longStudy = 'model: faulty/moody\ntitle: long\nfix: { work: 2000000 }\nrun: { replications: 1000 }\n'
+
 const skipped = slurmProblem === undefined ? '' : ` (skipped: ${slurmProblem})`
 
 describe.skipIf(slurmProblem !== undefined)(`a sweep on a real Slurm${skipped}`, () => {
@@ -34,9 +43,7 @@ describe.skipIf(slurmProblem !== undefined)(`a sweep on a real Slurm${skipped}`,
     const results = (): string[] =>
       existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.ndjson')) : []
     await until(() => results().some((name) => fleet.runsIn('slurm', 'slurm', name) > 0))
-    // The results of a task carry the number of its process.
-    const [, pid] = /^results\.\d+\.[\w-]+\.(\d+)\./m.exec(results().join('\n'))!
-    process.kill(Number(pid), 'SIGKILL')
+    killTask(folder)
     first.child.kill('SIGKILL')
     await first.ended
     expect(existsSync(fleet.file('slurm', 'runs.csv'))).toBe(false)
@@ -53,7 +60,7 @@ describe.skipIf(slurmProblem !== undefined)(`a sweep on a real Slurm${skipped}`,
   })
 
   it('cancels its jobs when it is stopped, whatever the user has set for other looks at the queue', async () => {
-    fleet.write('slow.yaml', 'model: faulty/moody\ntitle: slow\nfix: { work: 2000000 }\nrun: { replications: 40 }\n')
+    fleet.write('slow.yaml', longStudy)
     const own = { ...slurm.env, SCANCEL_STATE: 'SUSPENDED', SQUEUE_STATES: 'SUSPENDED' }
     const sweep = fleet.start(own, 'sweep', 'slow.yaml', '--out', 'slow', '--executor', 'slurm', '--tasks', '1')
     await until(() => fleet.runsIn('slow', 'journal.ndjson') > 0)
@@ -83,7 +90,7 @@ describe.skipIf(slurmProblem !== undefined)(`a sweep on a real Slurm${skipped}`,
   it('can be left while the controller is away, and says what becomes of the job', async () => {
     // One of its own: a controller that was killed may give a job the number of an earlier one, which a node does not take.
     const other = await startSlurm()
-    fleet.write('long.yaml', 'model: faulty/moody\ntitle: long\nfix: { work: 2000000 }\nrun: { replications: 40 }\n')
+    fleet.write('long.yaml', longStudy)
     const words = ['sweep', 'long.yaml', '--out', 'left', '--executor', 'slurm', '--tasks', '1']
     const sweep = fleet.start(other.env, ...words)
     await until(() => fleet.runsIn('left', 'journal.ndjson') > 0)
@@ -93,6 +100,7 @@ describe.skipIf(slurmProblem !== undefined)(`a sweep on a real Slurm${skipped}`,
     expect(await sweep.ended).toBe(130)
     expect(performance.now() - began).toBeLessThan(4000)
     expect(sweep.said()).toMatch(/Slurm is not responding, so job \d+ keeps running/)
+    killTask(fleet.file('left', 'slurm'))
     await other.restart()
     await other.stop()
   })
