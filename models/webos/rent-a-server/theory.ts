@@ -36,10 +36,10 @@ function atStart(p: Settings): { readonly backlog: number; readonly spare: numbe
   return spare > 0 && spare * spare >= 2 * growth * backlog ? { backlog, spare } : undefined
 }
 
-/** A run must last until the first rented server has started, or it misses the peak of the backlog. */
+/** A run must last until the first rented server has started and drained the backlog, which may take longer than on average. */
 export function slow(p: Settings): SlowTime[] {
   if (!peakBacklog(p)) return []
-  const lasts = (p.growth === 0 ? 0 : (atOrder(p)! - p.rate) / p.growth) + p.startDelay
+  const lasts = (p.growth === 0 ? 0 : (atOrder(p)! - p.rate) / p.growth) + p.startDelay + 2 * catchUp(p)!
   return [{ what: 'the start of the first rented server', lasts, settle: 0, measure: lasts }]
 }
 
