@@ -1,6 +1,7 @@
 // What the check knows of each main model: how to keep a run small, and what its results must obey.
 import type { Window } from '../../../models/framework/run-length/sufficient-window.ts'
-import { choking, definePolicy, type Neighbour } from '../../../models/framework/policies/index.ts'
+import { usersPolicies } from '../../../models/framework/catalogue/every-model/stored-settings.ts'
+import { choking, definePolicy, type Neighbour, nextHop } from '../../../models/framework/policies/index.ts'
 import { type Balances, chordBalances, poolBalances, rpcBalances, serverBalances, swarmBalances } from './balances.ts'
 import type { Ranges, Setting, Trial } from './settings.ts'
 
@@ -191,6 +192,13 @@ const rpc: Subject = {
 const forgets = 'on a network, a node removes a dead entry when it finds it, and asks the node before again'
 const ofBytes = 'on a network, notifications and acknowledgements count too'
 
+/** The stored policy prefers a low latency, and so changes nothing where all latencies are equal. The last one always does. */
+const nextHops = [
+  'closest',
+  ...usersPolicies.filter(({ decision }) => decision === nextHop.name),
+  definePolicy(nextHop, (candidates) => candidates[1]!),
+]
+
 const chord: Subject = {
   base: {
     nodes: 24,
@@ -219,6 +227,7 @@ const chord: Subject = {
     fingersPerRound: [1, 'unlimited'],
     joinPhase: [0, '40s'],
     attempts: [1, 2],
+    nextHop: nextHops,
     'network.latency': ['none', '50ms'],
   },
   window: { warmUp: 0, horizon: 120 },
