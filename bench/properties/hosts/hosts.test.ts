@@ -7,3 +7,7 @@ it.each(subjects.map(({ name }, number) => [number, name] as const))(
     expect(await checkCase('quick', number)).toEqual([])
   },
 )
+
+it('a system and its nodes agree when short messages fill a congestion window at the level flows', async () => {
+  expect(await checkCase('1', 475)).toEqual([])
+})

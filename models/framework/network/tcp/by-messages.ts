@@ -41,7 +41,7 @@ export interface MessageContext {
 
 export class MessageConnection extends Connection<Message> {
   private readonly context: MessageContext
-  /** Absent while it has had only a few packets under way at a time, and lost none. */
+  /** At the level `latency`, absent while it has had only a few packets under way at a time, and lost none. */
   private sender: Sender | undefined = undefined
   /** The flight that must have left before the next one may, with what takes it back. */
   private sending: { readonly flight: Flight; readonly withdrawal: Withdrawal | undefined } | undefined = undefined
@@ -138,7 +138,9 @@ export class MessageConnection extends Connection<Message> {
   /** Whether a single packet can be sent at once, and would not change the window. */
   private get isQuiet(): boolean {
     if (this.sending !== undefined || this.isOpening) return false
-    return this.sender?.isQuiet(this.sim.now, this.roundTrip) ?? this.inTransit < fewInTransit
+    if (this.sender !== undefined) return this.sender.isQuiet(this.sim.now, this.roundTrip)
+    // Flows take turns, so the order of the events of one instant would decide when the window begins to count.
+    return this.network.level.name !== 'flows' && this.inTransit < fewInTransit
   }
 
   /** Its sender, whose window knows of all flights. */

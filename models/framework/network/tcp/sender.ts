@@ -1,6 +1,7 @@
 /**
  * What the sender of a `MessageConnection` needs after a burst, a long message or a loss: a congestion window, a
- * backlog, and the state of loss recovery. A connection that only carries a few short messages at a time has none.
+ * backlog, and the state of loss recovery. At the level `latency`, a connection that only carries a few short messages
+ * at a time has none.
  */
 import type { EventHandle } from '../../../../engine/index.ts'
 import type { Flight, Message } from './flight.ts'
