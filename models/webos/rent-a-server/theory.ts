@@ -40,7 +40,7 @@ function atStart(p: Settings): { readonly backlog: number; readonly spare: numbe
 export function slow(p: Settings): SlowTime[] {
   if (!peakBacklog(p)) return []
   const lasts = (p.growth === 0 ? 0 : (atOrder(p)! - p.rate) / p.growth) + p.startDelay + 2 * catchUp(p)!
-  return [{ what: 'the start of the first rented server', lasts, settle: 0, measure: lasts }]
+  return [{ what: 'the backlog that the first rented server drains', lasts, settle: 0, measure: lasts }]
 }
 
 function peakBacklog(p: Settings): number | undefined {
