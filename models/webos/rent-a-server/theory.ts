@@ -36,10 +36,13 @@ function atStart(p: Settings): { readonly backlog: number; readonly spare: numbe
   return spare > 0 && spare * spare >= 2 * growth * backlog ? { backlog, spare } : undefined
 }
 
-/** A run must last until the first rented server has started and drained the backlog, which may take longer than on average. */
+/** A run must last until the first rented server has started and drained the backlog. */
 export function slow(p: Settings): SlowTime[] {
   if (!peakBacklog(p)) return []
-  const lasts = (p.growth === 0 ? 0 : (atOrder(p)! - p.rate) / p.growth) + p.startDelay + 2 * catchUp(p)!
+  const orderedAt = p.growth === 0 ? 0 : (atOrder(p)! - p.rate) / p.growth
+  // Random arrivals can leave a larger backlog than the fluid one, so they get twice its time.
+  const drainTime = (p.arrivals === 'poisson' ? 2 : 1) * catchUp(p)!
+  const lasts = orderedAt + p.startDelay + drainTime
   return [{ what: 'the backlog that the first rented server drains', lasts, settle: 0, measure: lasts }]
 }
 
