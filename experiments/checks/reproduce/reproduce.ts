@@ -14,7 +14,7 @@ import { runColumns } from '../../../analysis/csv/run-row.ts'
 import { runCells, runsText } from '../../../analysis/csv/runs-text.ts'
 import { numberIn } from '../../../analysis/doubts.ts'
 import { chartFiles, type Manifest, readManifest, resultsOf } from '../../../analysis/manifest.ts'
-import type { RunRecord, StudyDescription, Variant } from '../../../analysis/record.ts'
+import type { Quantity, RunRecord, StudyDescription, Variant } from '../../../analysis/record.ts'
 import { packageVersion } from '../../../models/framework/package-root.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import { type Executor, recordsOf } from '../../run/executor/executor.ts'
@@ -29,7 +29,7 @@ import { summarise, type SummaryRow } from '../../../analysis/summary.ts'
 import type { DesignPoint } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import { withRatioTerms } from '../../study/metrics/derived-metrics.ts'
-import { joinedRuns, joinedSummary } from '../../../analysis/variants.ts'
+import { joinedRuns, joinedSummary, variantAt } from '../../../analysis/variants.ts'
 import { summaryText } from '../../../analysis/csv/summary-text.ts'
 
 /** The outcome of reproducing a results folder. */
@@ -148,9 +148,26 @@ function notJoined(results: string, study: StudyDescription): string[] {
       : [`${name} differs from those of the variants`]
   }
   return [
-    ...check('runs.csv', readRecords, joinedRuns, runsText),
+    ...check('runs.csv', readRecords, joinedRuns, (of, runs) =>
+      runsText(
+        of,
+        runs.map((run) => inVariantColumns(of, run)),
+      ),
+    ),
     ...check('summary.csv', (file, of) => readSummary(file, { study: of }), joinedSummary, summaryText),
   ]
+}
+
+/** A joined run without the values that have a column only because another variant has one of that name. */
+function inVariantColumns(study: StudyDescription, run: RunRecord): RunRecord {
+  const { parameters = [], metrics = [] } = variantAt(study, run.parameters)?.study ?? {}
+  const among = <T>(values: Readonly<Record<string, T>>, columns: readonly Quantity[]): Record<string, T> =>
+    Object.fromEntries(columns.map(({ name }) => [name, values[name]!]))
+  return {
+    ...run,
+    parameters: among(run.parameters, [...parameters, ...study.factors]),
+    responses: among(run.responses, metrics),
+  }
 }
 
 async function redoRows(
