@@ -17,7 +17,7 @@ import { cryptoOf } from '../node/crypto.ts'
 import { fsOf } from '../node/files.ts'
 import { globalObjectOf, languageGlobals, lendSharedState } from '../node/globals.ts'
 import { loaderOf, replacementsIn, scriptOf } from '../node/loader.ts'
-import { consoleOf, outputOf, processOf } from '../node/node-process.ts'
+import { consoleOf, environmentOf, outputOf, processOf } from '../node/node-process.ts'
 import { performanceOf } from '../node/perf-hooks.ts'
 import { ignored, unusable, warn } from '../node/warnings.ts'
 import { zlibOf } from '../node/thread-pool.ts'
@@ -40,6 +40,7 @@ const compiled = new WeakMap<CodeBundle, (...globals: unknown[]) => () => Promis
  */
 export function startCode(host: CodeProcess, setting: CodeSetting, started: (exports?: Exports) => void): Network {
   const { bundle } = host
+  Object.assign(host.env, environmentOf(host, setting.env))
   lendSharedState(host)
   for (const what of replacementsIn(bundle)) warn(host, what)
   const timers = new Timers(host)
@@ -53,7 +54,7 @@ export function startCode(host: CodeProcess, setting: CodeSetting, started: (exp
     onListening: started,
   }
   const globals = {
-    ...globalsOf(network, setting.env),
+    ...globalsOf(network),
     [hooks.step]: host.step,
     [hooks.bind]:
       (callback: (...given: unknown[]) => unknown, request = host.request) =>
@@ -106,7 +107,7 @@ function once<T>(make: () => T): () => T {
 }
 
 /** The simulated globals of one process, including a `require` that returns the simulated Node modules. */
-function globalsOf(network: Network, env: CodeSetting['env']): Record<string, unknown> {
+function globalsOf(network: Network): Record<string, unknown> {
   const { timers } = network
   const { host } = timers
   const clocks = clocksOf(host)
@@ -160,7 +161,7 @@ function globalsOf(network: Network, env: CodeSetting['env']): Record<string, un
     crypto: crypto.webcrypto,
     fetch: withDispatchers(fetchOf(network), (): object => global),
     console: consoleOf(host, output),
-    process: processOf(host, { env, clocks, output, require: loader.getBuiltinModule }),
+    process: processOf(host, { clocks, output, require: loader.getBuiltinModule }),
   }
   const global = globalObjectOf(host, members)
   return { ...members, global, globalThis: global, ...loader.names }

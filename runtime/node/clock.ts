@@ -1,5 +1,7 @@
 import { changed } from './changed.ts'
 import type { CodeProcess } from './code-process.ts'
+import { intlOf } from './locale.ts'
+import { instantOf, parseIn, zoneNamed } from './time-zone.ts'
 
 /** The date at which every run begins, in ms since 1970: 1 January 2026, midnight UTC. */
 export const epoch = Date.UTC(2026, 0, 1)
@@ -25,16 +27,18 @@ export function clocksOf(host: CodeProcess): Clocks {
   // A sum of delays can fall short of a whole millisecond by a rounding error.
   const now = (): number => epoch + Math.floor(sim.now * 1000 + 1e-6)
   const age = (): number => startUp + (sim.now - startedAt) * 1000
+  const parse = (text: unknown): number => parseIn(zoneNamed(host.env['TZ']), String(text))
+  const timeOf = (given: unknown[]): unknown => {
+    if (given.length === 0) return now()
+    if (given.length > 1) return instantOf(zoneNamed(host.env['TZ']), Reflect.apply(RealDate.UTC, undefined, given))
+    return typeof given[0] === 'string' ? parse(given[0]) : given[0]
+  }
   function SimulatedDate(...given: unknown[]): unknown {
     if (new.target === undefined) return new RealDate(now()).toString()
-    return Reflect.construct(
-      RealDate,
-      given.length === 0 ? [now()] : given,
-      new.target === SimulatedDate ? RealDate : new.target,
-    )
+    return Reflect.construct(RealDate, [timeOf(given)], new.target === SimulatedDate ? RealDate : new.target)
   }
   Object.defineProperty(SimulatedDate, 'name', { value: 'Date' })
-  Object.assign(SimulatedDate, { prototype: RealDate.prototype, now, parse: RealDate.parse, UTC: RealDate.UTC })
+  Object.assign(SimulatedDate, { prototype: RealDate.prototype, now, parse, UTC: RealDate.UTC })
   const nanoseconds = (): number => Math.round(age() * 1e6)
   const hrtime = ([seconds, rest]: [number, number] = [0, 0]): [number, number] => {
     const passed = nanoseconds() - seconds * 1e9 - rest
@@ -42,7 +46,7 @@ export function clocksOf(host: CodeProcess): Clocks {
   }
   return {
     Date: (host.Date = SimulatedDate as unknown as DateConstructor),
-    Intl: intlAt(now),
+    Intl: intlAt(intlOf(host.env), now),
     age,
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(nanoseconds()) }),
     uptime: () => age() / 1000,
@@ -50,9 +54,9 @@ export function clocksOf(host: CodeProcess): Clocks {
 }
 
 /** A format that is given no date takes the present one. */
-function intlAt(now: () => number): object {
+function intlAt(intl: typeof Intl, now: () => number): object {
   function DateTimeFormat(...given: ConstructorParameters<typeof Intl.DateTimeFormat>): Intl.DateTimeFormat {
-    const real = new Intl.DateTimeFormat(...given)
+    const real = new intl.DateTimeFormat(...given)
     const { format, formatToParts } = real
     return Object.defineProperties(real, {
       format: { value: (date: Date | number = now()) => format(date) },
@@ -60,5 +64,5 @@ function intlAt(now: () => number): object {
     })
   }
   const { prototype, supportedLocalesOf } = Intl.DateTimeFormat
-  return changed(Intl, { DateTimeFormat: Object.assign(DateTimeFormat, { prototype, supportedLocalesOf }) })
+  return changed(intl, { DateTimeFormat: Object.assign(DateTimeFormat, { prototype, supportedLocalesOf }) })
 }

@@ -1,7 +1,7 @@
 /**
  * A Node process in simulated time. `CodeProcess.enter` runs the user's code inside one event, until all its promises
  * wait (drain.ts). Timers and I/O first wait for the event loop, which the work of requests holds (event-loop.ts).
- * The other files replace what would reach the real world: timers.ts, clock.ts, crypto.ts, files.ts,
+ * The other files replace what would reach the real world: timers.ts, clock.ts, locale.ts, crypto.ts, files.ts,
  * thread-pool.ts, node-process.ts and globals.ts. builtins.ts decides which modules the code may load.
  *
  * Invariants: the simulated clock stands still while code runs. No part of the system runs inside the code: `outside`
@@ -32,6 +32,8 @@ export class CodeProcess implements Surroundings {
   readonly bundle: CodeBundle
   /** Set by clock.ts. */
   Date = Date
+  /** Its `process.env`, which start-code.ts fills. */
+  readonly env: Record<string, string> = {}
   /** The listeners of `process.on`. */
   readonly events = new EventEmitter()
   /** What has to be released at its end, because Node would keep it. */

@@ -5,6 +5,8 @@ import { runningCode } from '../../models/framework/model/running-code.ts'
 export interface Surroundings {
   /** The constructor of all dates while the code runs. */
   readonly Date: DateConstructor
+  /** Its `process.env`. */
+  readonly env: Readonly<Record<string, string>>
   /** An exception that nothing has caught. */
   uncaught(error: unknown): void
   /** A promise was rejected and has no handler. */
@@ -23,6 +25,9 @@ const dates = Date.prototype
 
 let current: Surroundings | undefined
 runningCode.placeHere = () => current?.placeHere()
+
+/** The environment of the code that is running; undefined outside of the user's code. */
+export const runningEnvironment = (): Surroundings['env'] | undefined => current?.env
 
 function catching(callback: (...given: unknown[]) => void, given: unknown[]): void {
   try {

@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events'
 import { changed } from './changed.ts'
 import type { CodeProcess } from './code-process.ts'
+import { localeOf, localReplacements } from './locale.ts'
 import { abortSignalOf } from './timeout-signal.ts'
 import { machine } from './node-process.ts'
 import type { Timers } from './timers.ts'
@@ -56,7 +57,12 @@ export function languageGlobals(host: CodeProcess, timers: Timers, age: () => nu
           host.uncaught(error)
         }
       }),
-    navigator: { hardwareConcurrency: machine.cores, language: 'en-US', platform: 'linux', userAgent: 'Node.js' },
+    navigator: {
+      hardwareConcurrency: machine.cores,
+      language: localeOf(host.env),
+      platform: 'linux',
+      userAgent: 'Node.js',
+    },
     Event: stamped(Event),
     CustomEvent: stamped(CustomEvent),
     File: new Proxy(File, {
@@ -127,12 +133,13 @@ const withdrawal = (key: string): { release(): void } => ({
   },
 })
 
-/** Members of objects that all code of a thread shares, and that packages often set. */
+/** Members of objects that all code of a thread shares, and that packages or the simulation set. */
 const shared: readonly (readonly [object, string])[] = [
   [Error, 'stackTraceLimit'],
   [Error, 'prepareStackTrace'],
   [EventEmitter, 'defaultMaxListeners'],
   [Blob.prototype, 'stream'],
+  ...localReplacements.map(([prototype, key]) => [prototype, key] as const),
 ]
 
 let processes = 0
@@ -157,6 +164,7 @@ export function lendSharedState(host: CodeProcess): void {
     saved = shared.map(([object, key]) => Reflect.get(object, key) as unknown)
     globalsBefore = new Set(Object.keys(globalThis))
     Blob.prototype.stream = stream
+    for (const [prototype, key, method] of localReplacements) Reflect.set(prototype, key, method)
   }
   host.held.add({
     release() {

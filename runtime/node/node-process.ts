@@ -74,19 +74,18 @@ const apiKeys = { OPENAI_API_KEY: 'simulated', ANTHROPIC_API_KEY: 'simulated' }
  * All environment variables of a copy.
  * @param env of its box
  */
-export function environmentOf({ name }: CodeProcess, env: Setting['env']): Record<string, string> {
+export function environmentOf({ name }: CodeProcess, env: Readonly<Record<string, string>>): Record<string, string> {
   return { NODE_ENV: 'production', HOSTNAME: name, ...apiKeys, ...env }
 }
 
 interface Setting {
-  readonly env: Readonly<Record<string, string>>
   readonly clocks: Clocks
   readonly output: Writable
   readonly require: (name: string) => unknown
 }
 
 /** `process`. It has the environment of the box and not that of the machine, which would make results differ and could hold secrets. */
-export function processOf(host: CodeProcess, { env, clocks, output, require }: Setting): object {
+export function processOf(host: CodeProcess, { clocks, output, require }: Setting): object {
   const { version, versions, release, features, config, allowedNodeEnvironmentFlags } = process
   const { heap } = machine
   const exit = (code: unknown = 0): never =>
@@ -129,7 +128,7 @@ export function processOf(host: CodeProcess, { env, clocks, output, require }: S
     execPath: '/usr/bin/node',
     execArgv: [],
     argv: ['/usr/bin/node', posix.join(appFolder, host.bundle.entry)],
-    env: environmentOf(host, env),
+    env: host.env,
     stdout: output,
     stderr: output,
     stdin: new Readable({ read() {} }),

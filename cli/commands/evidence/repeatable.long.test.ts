@@ -55,7 +55,13 @@ describe('meanwhile repeatable', () => {
       'Two runs in one process',
       /The code changes Array.prototype.starts, which/,
     ],
-    ['the time zone', '', 'new Date().getHours()', 'Runs in two processes', /The code depends on the time zone/],
+    [
+      'the time zone of the machine',
+      '',
+      `new (Function('return this')().Intl.DateTimeFormat)().resolvedOptions().timeZone`,
+      'Runs in two processes',
+      /The code depends on the time zone/,
+    ],
   ])('finds %s', async (_, first, path, where, cause) => {
     write(first, path)
     const { code, out } = await runHere('repeatable', study)

@@ -227,11 +227,10 @@ function startChild({ files, graph }: CodeBundle, env: Readonly<Record<string, s
   const depth = largest([0, ...paths.map((path) => /^(\.\.\/)*/.exec(path)![0].length / 3)])
   const cwd = join(root, 'app/'.repeat(depth + 1))
   mkdirSync(cwd, { recursive: true })
-  const { TZ } = process.env
   const hasGroups = process.platform !== 'win32'
   const child = fork(join(compiledRoot, 'experiments', 'run', 'real', 'child', 'main.js'), [root], {
     cwd,
-    env: { ...(TZ !== undefined && { TZ }), ...env },
+    env: { TZ: 'UTC', ...env },
     execArgv: [],
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
     serialization: 'advanced',
