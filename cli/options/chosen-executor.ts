@@ -11,10 +11,7 @@ export interface ExecutorOptions extends ThreadOptions {
   readonly limits?: RunLimits
 }
 
-/**
- * An executor for a few runs, on up to `jobs` threads. The main thread stays free to show progress, handle ^C and
- * survive a run that exhausts memory.
- */
+/** An executor for a few runs, on up to `jobs` threads. It shows progress, handles ^C and survives a run that exhausts memory. */
 export async function chosenExecutor(
   runs: number,
   { jobs, eventList, memory, limits = {}, expectsOverload = false }: ExecutorOptions,
@@ -27,6 +24,7 @@ export async function chosenExecutor(
     ...limitsOf({ memory }, limits),
     keep: true,
     ownsProcess: true,
+    usesMainThread: true,
   })
   return attended(executor, process.argv[2] ?? 'runs', { expectsOverload })
 }

@@ -28,8 +28,9 @@ const tables = (out: string): string[] =>
 async function interrupted(
   out: string,
   signal: NodeJS.Signals,
+  studyFile = 'slow.yaml',
 ): Promise<{ code: number | null; err: string; saved: number }> {
-  const child = copy.start('sweep', 'slow.yaml', '--out', out, '--jobs', '2')
+  const child = copy.start('sweep', studyFile, '--out', out, '--jobs', '2')
   let err = ''
   child.stderr!.on('data', (data: Buffer) => (err += data.toString()))
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve))
@@ -106,5 +107,47 @@ describe('a current folder that is deleted', () => {
     rmSync(file('lost'), { recursive: true })
     await ended
     expect(readFileSync(file('lost', 'out', 'runs.csv'), 'utf8').split('\n')).toHaveLength(total + 2)
+  })
+})
+
+describe('a model that goes wrong at its last design point, after the main thread has done the others', () => {
+  function write(statement: string): void {
+    copy.write(
+      'last.ts',
+      `import { count, defineModel } from 'meanwhile/models'
+      export default defineModel({
+        name: 'my/last', title: 'A model', source: 'our own', parameters: { step: count(1, 'steps', 'A step.') },
+        metrics: { value: { unit: 's', doc: 'A value.' } },
+        run: { warmUp: 0, horizon: 1e9, replications: 1 },
+        build(sim, p) {
+          const kept = []
+          const event = () => { if (p.step === 6) { ${statement} } }
+          sim.schedule(1, event)
+          return () => ({ value: kept.length })
+        },
+      })`,
+    )
+    copy.write('last.yaml', 'model: ./last.ts\nvary: { step: 1..6 }\ncharts: []\n')
+  }
+
+  it('loops for ever, and ^C saves the finished runs', async () => {
+    write('for (;;);')
+    const { code, err } = await interrupted('loop', 'SIGINT', 'last.yaml')
+    expect(err).toContain('5 of 6 runs saved in loop; run the same command to resume.')
+    expect(code).toBe(130)
+  })
+
+  it.each([
+    ['within one event', 'for (;;) kept.push(new Array(1e4).fill(0.5))'],
+    ['event by event', 'kept.push(new Array(100).fill(0.5)); sim.schedule(1, event)'],
+  ])('exhausts the memory %s, and only that run fails', (name, statement) => {
+    write(statement)
+    const out = name.replaceAll(' ', '-')
+    // A small heap, which applies to the main thread and to the workers.
+    const words = ['--max-old-space-size=400', join(copy.folder, '..', 'dist', 'cli', 'main.js'), 'sweep', 'last.yaml']
+    const { status, stderr } = spawnSync(process.execPath, [...words, '--out', out], { cwd: copy.folder })
+    expect(String(stderr)).toMatch(/1 of 6 runs failed[^]*ran out of memory .* Does the model leak memory\?/)
+    expect(savedRuns(out)).toBe(6)
+    expect(status).toBe(2)
   })
 })

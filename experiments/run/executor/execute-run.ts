@@ -16,12 +16,12 @@ import { getOrInsert } from '../../../models/framework/values/maps.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { lineAndCall } from '../../inputs/user-model/show-error.ts'
 import { withFreeFactors } from '../../study/factors/free-factors.ts'
-import { EndedEarly, RunFailed, type RunObserver } from '../../../models/framework/model/simulate.ts'
+import { EndedEarly, RunFailed, type RunObserver, toEnd } from '../../../models/framework/model/simulate.ts'
 import { hasCode, type System } from '../../../models/framework/model/description.ts'
 import { hasServiceKeys } from '../../../models/framework/model/has-services.ts'
 import { lookAtCriticalPath, type TimeOnPath } from '../../../models/framework/systems/parts/critical-path.ts'
 import { lookAtTime, type TimeOfPart, type TimeSpent } from '../../../models/framework/systems/parts/time-spent.ts'
-import { failedRun, runInStretches, runSpec } from './run-spec.ts'
+import { failedRun, runInStretches } from './run-spec.ts'
 import { type Listener, watched } from './run-watch.ts'
 import { withFieldsOfRun } from '../../../models/framework/model/fields.ts'
 
@@ -68,14 +68,13 @@ export async function recordOf(
     const loaded = (model = await load())
     await loaded.prepare?.()
     const watch = listener && watched(loaded, spec, listener)
-    const run = spec.followsRequests === true ? following : runSpec
-    return await outsidePromises(loaded, () => run(loaded, spec, eventList, watch))
+    return await outsidePromises(loaded, () => toEnd(stretchesOf(loaded, spec, eventList, watch)))
   } catch (error) {
     return failureOf(spec, error, model)
   }
 }
 
-/** Like `executeRun`, but yields to the event loop at each progress report. */
+/** Like `executeRun`, but yields to the event loop every few milliseconds. */
 export async function executeInTurns(
   spec: RunSpec,
   listener: Listener,
@@ -91,7 +90,7 @@ export async function executeInTurns(
       watch.begins?.(sim)
       observer?.begins?.(sim)
     }
-    const stretches = runInStretches(model, spec, eventList, { ...observer, ...watch, begins })
+    const stretches = stretchesOf(model, spec, eventList, { ...observer, ...watch, begins })
     for (;;) {
       const { done, value } = await outsidePromises(model, () => stretches.next())
       if (done) return value
@@ -132,15 +131,21 @@ export interface FollowedRun extends RunRecord {
   readonly timeSpent: { readonly parts: readonly (TimeOfPart | TimeOnPath)[]; readonly basis: TimeSpent['basis'] }
 }
 
-/** Does a run, and also measures in which parts its requests spend their time. */
-function following(model: Model, spec: RunSpec, eventList?: EventListKind, watch: RunObserver = {}): FollowedRun {
+/** Like `runInStretches`. If the spec asks for it, the run also measures in which parts its requests spend their time. */
+export function* stretchesOf(
+  model: Model,
+  spec: RunSpec,
+  eventList?: EventListKind,
+  watch: RunObserver = {},
+): Generator<void, RunRecord | FollowedRun, void> {
+  if (spec.followsRequests !== true) return yield* runInStretches(model, spec, eventList, watch)
   let looker: TimeSpent<TimeOfPart | TimeOnPath> | undefined
   const begins = (sim: Simulation): void => {
     watch.begins?.(sim)
     const hasHops = hasServiceKeys(model) || model.system?.network !== undefined
     looker = hasHops ? lookAtCriticalPath(sim, spec.warmUp, model.system!) : lookAtTime(sim, spec.warmUp)
   }
-  const record = runSpec(model, spec, eventList, { ...watch, begins })
+  const record = yield* runInStretches(model, spec, eventList, { ...watch, begins })
   // A part of the user does not say how much of its time is waiting, unless it is made of built-in ones.
   const parts = looker!.table().map((row) => {
     const kind = model.system?.parts[row.part]?.part

@@ -3,6 +3,7 @@
  * Redis, and `slurm/` as a job array. All end in `execute-run.ts`, which loads the model and calls `run-spec.ts`.
  *
  * For threads, read on in `worker-threads.ts` (limits and crashes), `worker-pool.ts`, and the entry point `worker.ts`.
+ * A command starts with `main-thread.ts`, and adds workers once enough work remains.
  *
  * Specs are plain data, and the result of a finished run does not depend on the executor. Records arrive in any order.
  * Choosing and storing runs is left to `../sweep/run-study.ts`.

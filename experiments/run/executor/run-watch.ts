@@ -26,7 +26,7 @@ export interface Listener {
 
 // The original clock: during a run, `notingUnseeded` records calls of `performance.now`.
 const { now: clockOfMachine } = performance
-const clock = (): number => clockOfMachine.call(performance)
+export const clock = (): number => clockOfMachine.call(performance)
 
 /** Milliseconds between two reports. */
 const reportInterval = 50
@@ -35,13 +35,13 @@ const checkInterval = 5
 
 /**
  * Reports a run's progress to a listener, and stops the run on request. It does not affect the results.
- * @param onReport called after each report
+ * @param onCheck called after each check of the limits
  */
 export function watched(
   model: Model,
   { horizon, parameters, terminating }: RunSpec,
   listener: Listener,
-  onReport: (sim: Simulation) => void = () => {},
+  onCheck: (sim: Simulation) => void = () => {},
 ): RunObserver {
   let reportedAt = clock()
   let checkedAt = reportedAt
@@ -61,8 +61,8 @@ export function watched(
       const { now } = sim
       if (clock() - checkedAt < checkInterval) return
       checkedAt = clock()
-      const isReportDue = checkedAt - reportedAt >= reportInterval
-      if (isReportDue) {
+      if (checkedAt - reportedAt >= reportInterval) {
+        reportedAt = checkedAt
         listener.share = horizon === Infinity ? 0 : Math.min(1, now / horizon)
         if (drowning !== undefined && !terminating) listener.notice = inWords(drowning)
         if (listener.isStopped) throw new EndedEarly(`Stopped at t=${moment(now)}.`)
@@ -74,9 +74,7 @@ export function watched(
           queue: drowning?.where,
         })
       }
-      if (!isReportDue) return
-      onReport(sim)
-      reportedAt = clock()
+      onCheck(sim)
     },
   }
 }

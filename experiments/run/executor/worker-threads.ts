@@ -8,6 +8,7 @@ import type { RunSpec } from '../../study/design/plan.ts'
 import { failedRun } from './run-spec.ts'
 import type { Limits } from './executor.ts'
 import { shareOfMachine } from './machine.ts'
+import { MainThread } from './main-thread.ts'
 import { RunClock } from './run-clock.ts'
 import { NoWorker, WorkerPool } from './worker-pool.ts'
 import type { Batch, BatchResult } from './worker.ts'
@@ -18,6 +19,8 @@ export interface WorkerOptions extends Limits {
   readonly eventList?: EventListKind | undefined
   /** Whether it works for a command, and so may set flags of V8, which apply to the whole process. */
   readonly ownsProcess?: boolean
+  /** Whether the main thread is one of the `jobs` threads. It is not if a limit is given, which only a worker can enforce. */
+  readonly usesMainThread?: boolean
 }
 
 /** The outcome of a batch. */
@@ -47,6 +50,8 @@ const youngMemory = 48
 const budget = 250
 /** Milliseconds that the first run of all is taken to last. */
 const firstGuess = 40
+/** Milliseconds that a run is taken to last at most, while the model is still being loaded and compiled. */
+const coldEstimate = 10
 /** Milliseconds that a thread needs to load and optimise a model. More threads start only if they save more. */
 const startCost = 1200
 /** After so many milliseconds of one run, the other threads start without an estimate. */
@@ -69,6 +74,13 @@ export class WorkerThreads {
   readonly #timeLimit: number | undefined
   readonly #maySetFlags: boolean
   readonly #pool: WorkerPool
+  readonly #main: MainThread | undefined
+  /** Whether enough work remains for all threads. */
+  #usesAll = false
+  /** Batches that workers have, or that wait for one. */
+  #atWorkers = 0
+  /** Batches that wait for the main thread or a worker, whichever is free first. */
+  #waiting: (() => void)[] = []
   /** The clocks of the batches under way. */
   readonly #clocks = new Set<RunClock>()
   readonly #watchForLongRun: NodeJS.Timeout
@@ -79,13 +91,14 @@ export class WorkerThreads {
   /** Milliseconds that the threads have spent on runs, added up over all of them. */
   busy = 0
 
-  constructor({ jobs, eventList, memory, time, ownsProcess = false }: WorkerOptions) {
+  constructor({ jobs, eventList, memory, time, ownsProcess = false, usesMainThread = false }: WorkerOptions) {
     this.#maySetFlags = ownsProcess && process.versions['bun'] === undefined
     this.jobs = jobs
     this.#eventList = eventList
     const share = Math.floor(((shareOfMachine().memory / 1_048_576) * 0.75) / jobs)
     this.#memory = memory ?? Math.min(largestMemory, Math.max(leastMemory, share))
     this.#timeLimit = time === undefined ? undefined : time * 1000
+    this.#main = usesMainThread && (memory ?? time) === undefined ? new MainThread() : undefined
     const file = join(compiledRoot, 'experiments', 'run', 'executor', 'worker.js')
     this.#pool = new WorkerPool(file, jobs, {
       maxOldGenerationSizeMb: slack * this.#memory,
@@ -98,12 +111,13 @@ export class WorkerThreads {
   }
 
   /**
-   * Suits the threads to the work, of which that done so far is a part.
+   * Suits the threads to the work that remains.
    * @param left the number of runs that have not finished
    */
   expect(left: number): void {
-    // The first runs are slow, since the model is still being loaded and compiled.
-    const work = this.busy + left * (this.busy > longRun ? this.timePerRun : Math.min(this.timePerRun, firstGuess))
+    const remaining = left * (this.busy > longRun ? this.timePerRun : Math.min(this.timePerRun, coldEstimate))
+    // A search that has taken long is likely to ask for further rounds.
+    const work = Math.max(remaining, this.busy / 2)
     if (work * (1 - 1 / this.jobs) > startCost) this.#useAll()
     const { runs, events } = this.#finished
     const isLong = events > inlining.after && (left * events) / runs > inlining.forEvents && left < Infinity
@@ -111,6 +125,7 @@ export class WorkerThreads {
     inlinesMore = true
     setFlagsFromString(inlining.flag)
     this.#pool.renew()
+    this.#retireMain()
   }
 
   /** Runs finished in the batches under way, plus the completed share of each run in progress. */
@@ -146,7 +161,7 @@ export class WorkerThreads {
         memory: this.#memory,
         eventList: this.#eventList,
       }
-      const result = await this.#pool.ask<Batch, BatchResult>(message, signal)
+      const result = await this.#ask(message, signal)
       const { records, elapsed } = result
       this.busy += elapsed
       this.#finished.runs += records.length
@@ -171,12 +186,41 @@ export class WorkerThreads {
   /** Ends the threads at once, busy or not. */
   async close(): Promise<void> {
     clearInterval(this.#watchForLongRun)
+    this.stop()
+    this.#retireMain()
     await this.#pool.close()
+  }
+
+  /** Gives a batch to the first thread that is free. */
+  async #ask(batch: Batch, signal: AbortSignal | undefined): Promise<BatchResult> {
+    while (this.#main?.isRetired === false) {
+      if (!this.#main.isBusy) return await this.#main.run(batch).finally(() => this.#wake())
+      if (this.#usesAll && this.#atWorkers < this.jobs - 1) break
+      await new Promise<void>((resolve) => this.#waiting.push(resolve))
+    }
+    this.#atWorkers++
+    try {
+      return await this.#pool.ask<Batch, BatchResult>(batch, signal)
+    } finally {
+      this.#atWorkers--
+      this.#wake()
+    }
+  }
+
+  #wake(): void {
+    for (const look of this.#waiting.splice(0)) look()
+  }
+
+  #retireMain(): void {
+    if (this.#main !== undefined) this.#main.isRetired = true
   }
 
   #useAll(): void {
     clearInterval(this.#watchForLongRun)
     this.#pool.open()
+    this.#usesAll = true
+    if (this.#main !== undefined) this.#main.hasWorkers = this.jobs > 1
+    this.#wake()
   }
 
   /** Enforces the time limit: `signal` aborts when a run exceeds it, and `overran` then gives that run's index. */
