@@ -6,6 +6,7 @@ import { Ramp } from './ramp.ts'
 import type { RandomStream } from './random/stream.ts'
 import { Schedule } from './resource/schedule.ts'
 import type { Simulation } from './simulation.ts'
+import { Alarm } from './time/alarm.ts'
 import type { Arrival, EventHandle } from './time/event-list.ts'
 import { Order } from './time/order.ts'
 import type { Scheduler } from './time/scheduler.ts'
@@ -93,7 +94,7 @@ export function arrivals(sim: Simulation, options: ArrivalsOptions, onArrival: (
   return new Source(sim.scheduler, options, onArrival)
 }
 
-/** What the events of a source are for: one object, and one slot of the event list, for all of them. */
+/** What the events of a source are for: one object and one alarm for all of them. */
 class Source implements Arrival, ArrivalSource {
   count = 0
   private readonly scheduler: Scheduler
@@ -103,10 +104,8 @@ class Source implements Arrival, ArrivalSource {
   private readonly moved: Times['moved']
   private readonly nextFirst: boolean
   private readonly limit: number
-  /** Slot of its events, -1 once the source has ended. */
-  private slot: number
-  /** Whether an arrival is scheduled. */
-  private pending = false
+  private readonly alarm: Alarm
+  private hasEnded = false
   private presentPace = 1
   /** The event that starts the source at `from`, kept so that `stop` can cancel it. */
   private readonly opening: EventHandle | undefined = undefined
@@ -139,7 +138,7 @@ class Source implements Arrival, ArrivalSource {
     this.moved = moved
     this.nextFirst = nextFirst
     this.limit = 'rate' in options && options.rate === 0 ? 0 : limit
-    this.slot = scheduler.events.keepSlot(this)
+    this.alarm = new Alarm(scheduler, this, Order.normal)
     if (this.limit === 0) this.stop()
     else if ('times' in options || options.from === undefined) this.plan()
     else this.opening = scheduler.events.handle(scheduler.insertAt(options.from, () => this.plan(), Order.before))
@@ -155,21 +154,16 @@ class Source implements Arrival, ArrivalSource {
   }
 
   set pace(pace: number) {
-    const { presentPace: before, slot } = this
-    const { events } = this.scheduler
+    const { presentPace: before, alarm } = this
     requireNumber(pace > 0 && pace < Infinity, 'arrivals', 'pace', pace, 'a finite number > 0')
     this.presentPace = pace
-    if (!this.pending || pace === before) return
-    const due = events.timeOf(slot)
-    this.slot = events.cancelKept(slot)
-    const time = this.moved(due, before, pace)
-    this.pending = time < Infinity
-    if (this.pending) events.insertKept(time, Order.normal, this.slot)
+    if (!alarm.isSet || pace === before) return
+    const time = this.moved(alarm.time, before, pace)
+    if (time < Infinity) alarm.at(time)
     else this.stop()
   }
 
   arrive(): void {
-    this.pending = false
     const index = this.count++
     if (this.nextFirst) this.plan()
     this.onArrival(index)
@@ -177,20 +171,18 @@ class Source implements Arrival, ArrivalSource {
   }
 
   stop(): void {
-    if (this.slot < 0) return
+    if (this.hasEnded) return
     const { events } = this.scheduler
     if (this.opening !== undefined) events.cancel(this.opening)
-    events.free(this.pending ? events.cancelKept(this.slot) : this.slot)
-    this.slot = -1
-    this.pending = false
+    this.alarm.cancel()
+    this.hasEnded = true
   }
 
   private plan(): void {
-    if (this.slot < 0) return
+    if (this.hasEnded) return
     const time = this.count < this.limit ? this.nextTime(this.presentPace) : Infinity
     if (time === Infinity) return this.stop()
-    this.scheduler.events.insertKept(time, Order.normal, this.slot)
-    this.pending = true
+    this.alarm.at(time)
   }
 }
 

@@ -34,6 +34,7 @@ export {
 export { Ramp, type RampOptions } from './ramp.ts'
 
 // Time: the order of events.
+export type { Alarm, AlarmLine } from './time/alarm.ts'
 export { Order } from './time/order.ts'
 export { later } from './time/later.ts'
 export type { EventHandle } from './time/event-list.ts'

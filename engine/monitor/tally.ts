@@ -33,13 +33,18 @@ export class Tally {
    * @throws RangeError unless x is finite: one NaN would silently poison every statistic.
    */
   record(x: number): void {
-    if (!Number.isFinite(x)) this.reject(x)
+    if (!(x >= this.lowest && x <= this.highest && typeof x === 'number')) this.widen(x)
     const count = ++this.total
     const delta = x - this.average
     const mean = this.average + delta / count
     this.average = mean
     this.squares += delta * (x - mean)
     this.summed += x
+  }
+
+  /** Notes a new extreme. Only such a value can be infinite or NaN, so `record` need not check the others. */
+  private widen(x: number): void {
+    if (!Number.isFinite(x)) this.reject(x)
     if (x < this.lowest) this.lowest = x
     if (x > this.highest) this.highest = x
   }

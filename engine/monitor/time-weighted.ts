@@ -45,9 +45,14 @@ export class TimeWeighted {
    * @throws RangeError unless x is finite.
    */
   set(x: number): void {
-    if (!Number.isFinite(x)) this.rejectLevel(x)
-    if (this.clock.now !== this.changedAt) this.advance()
+    if (!(x >= this.lowest && x <= this.highest && typeof x === 'number')) this.widen(x)
+    this.advance()
     this.current = x
+  }
+
+  /** Notes a new extreme. Only such a level can be infinite or NaN, so `set` need not check the others. */
+  private widen(x: number): void {
+    if (!Number.isFinite(x)) this.rejectLevel(x)
     if (x < this.lowest) this.lowest = x
     if (x > this.highest) this.highest = x
   }
@@ -64,7 +69,7 @@ export class TimeWeighted {
 
   /** Records a dip of zero duration: the level falls to x and returns within this instant. */
   dip(x: number): void {
-    if (this.clock.now !== this.changedAt) this.advance()
+    this.advance()
     if (x < this.lowest) this.lowest = x
   }
 

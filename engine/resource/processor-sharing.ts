@@ -3,6 +3,7 @@ import { checkOptions, type OptionNames } from '../options.ts'
 import type { TimeWeighted } from '../monitor/time-weighted.ts'
 import type { WaitTally } from '../monitor/wait-tally.ts'
 import { Wait, type Waitable, type Waiter } from '../process/waitable.ts'
+import type { Alarm } from '../time/alarm.ts'
 import type { Simulation } from '../simulation.ts'
 import { reportWaits, type ClosingReport } from './closing-report.ts'
 import { type Finishing, FinishHeap } from './finish-heap.ts'
@@ -81,7 +82,6 @@ export class ProcessorSharing {
   /** The first of the completed jobs, which `nextUnused` links. */
   private unused: Job | undefined = undefined
   private readonly waiting = new Set<Job>()
-  private readonly complete = this.completionAction()
   private sharing = 0
   /** The speed of each core; 0 while the cores are suspended. */
   private speed = 1
@@ -91,8 +91,8 @@ export class ProcessorSharing {
   private virtualTime = 0
   /** When `virtualTime` was right, seconds. */
   private updatedAt = 0
-  /** The slot of the event that completes the first job, -1 if there is none. */
-  private completion = -1
+  /** Completes the first job. */
+  private readonly completion: Alarm
 
   constructor(sim: Simulation, given: ProcessorSharingOptions) {
     const { name, cores, limit = Infinity } = checkOptions('Processor sharing', given, known)
@@ -100,6 +100,7 @@ export class ProcessorSharing {
     requireNumber(Number.isInteger(cores) && cores >= 1, owner, 'cores', cores, 'an integer >= 1')
     requireNumber(limit >= 1, owner, 'limit', limit, 'a number >= 1')
     this.sim = sim
+    this.completion = sim.alarm(this.completionAction())
     this.name = name
     this.cores = cores
     this.limit = limit
@@ -236,7 +237,6 @@ export class ProcessorSharing {
   }
 
   private completeFirst(): void {
-    this.completion = -1
     // Exactly, where the sum of many small steps would be a rounding error off.
     this.virtualTime = this.finishes.firstTime
     const job = this.finishes.first
@@ -254,17 +254,14 @@ export class ProcessorSharing {
   /** The set of jobs has changed: so have the rate and the next completion. */
   private changed(): void {
     const { finishes } = this
-    const { scheduler } = this.sim
-    if (this.completion >= 0) scheduler.events.cancelSlot(this.completion)
-    this.completion = -1
+    this.completion.cancel()
     this.busy.set(this.speed === 0 ? 0 : Math.min(this.sharing, this.cores))
     while (finishes.size > 0 && finishes.first.onDone === undefined) finishes.removeFirst()
     // An idle system forgets, so that virtual time stays small and precise.
     if (finishes.size === 0) this.virtualTime = 0
     else if (this.speed !== 0) {
       const left = Math.max(0, finishes.firstTime - this.virtualTime)
-      scheduler.tells()
-      this.completion = scheduler.insert(left / this.rate(), this.complete)
+      this.completion.after(left / this.rate())
     }
   }
 }

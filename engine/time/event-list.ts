@@ -22,8 +22,8 @@ export function perform(action: Action): void {
 }
 
 /** @throws SimulationError that says what an action is */
-export function refuseAction(action: unknown): never {
-  throw new SimulationError(`sim.schedule, action = ${shown(action)}: expected a callback function.`)
+export function refuseAction(action: unknown, method = 'sim.schedule'): never {
+  throw new SimulationError(`${method}, action = ${shown(action)}: expected a callback function.`)
 }
 
 /**
@@ -40,7 +40,7 @@ export interface FutureEventList {
   readonly taken: number
   /** Time of the event taken last, or the time given to `advance`, seconds. */
   readonly now: number
-  /** Key of the event taken last, until another is inserted: order class and insertion number, see order.ts. */
+  /** Key of the event that `take` returned last: order class and insertion number, see order.ts. */
   readonly key: number
   /**
    * Adds an event; its key is made here, from the order class and the number of insertions.
@@ -66,17 +66,66 @@ export interface FutureEventList {
   advance(time: number): void
 }
 
-/** A list in which what is scheduled again and again, one event at a time, can keep its slot. */
+/** In `AlarmEntry.slot`: the alarm is not set. */
+export const UNSET = -1
+/** In `AlarmEntry.slot`: the alarm is set, and the event list links it directly, without a slot. */
+export const LINKED = -2
+
+/** An alarm as the event list sees it. */
+export interface AlarmEntry {
+  /** When it is due or was due last, seconds. */
+  readonly time: number
+  readonly order: Order
+  readonly action: Action
+  /** Its slot if it waits as an ordinary event; otherwise `LINKED` or `UNSET`. */
+  slot: number
+  /** Its insertion number, while it is linked. */
+  insertion: number
+  /** The next of the near alarms. */
+  next: AlarmEntry | undefined
+  readonly line: LineEnd | undefined
+  /** The alarm before it in its line. */
+  ahead: AlarmEntry | undefined
+  /** The alarm after it in its line. */
+  behind: AlarmEntry | undefined
+}
+
+/** A line of alarms as the event list sees it. */
+export interface LineEnd {
+  last: AlarmEntry | undefined
+}
+
+/** Where a stretch of the run loop ends, and what hashes its events. */
+export interface RunBounds {
+  /** Time of the last event, at the latest, seconds. */
+  readonly limit: number
+  /** Number of the last event. An event may lower it. */
+  readonly last: number
+  /** Gets the time of each event, and the lowest 32 bits of its key. */
+  readonly hash: { add(time: number, tag: number): void } | undefined
+}
+
+/** A list in which what is scheduled again and again, one event at a time, can keep its slot or be an `Alarm`. */
 export interface KeepingEventList extends FutureEventList {
   /** Slot of the event taken last, or -1. The scheduler also sets it: see `Scheduler.skipsTo`. */
   takenSlot: number
-  /** The lowest 32 bits of `key`, to be read before the event's action runs. Unlike a key, they need no allocation. */
-  readonly tag: number
+  /**
+   * Takes, hashes and performs events.
+   * @returns false when no event is left before the time limit
+   */
+  run(bounds: RunBounds): boolean
   /**
    * Counts an event of the class `normal` as inserted and taken, if it would be the very next one.
    * @returns its key; -1, and nothing happens, if the list cannot tell that at once
    */
   takeAtOnce(time: number): number
+  /**
+   * Adds an alarm at its `time` as its own entry. `take` then returns its action.
+   * @returns false, and nothing happens, if it has to be inserted as an ordinary event
+   */
+  linkAlarm(alarm: AlarmEntry): boolean
+  /** Removes an alarm that is linked. */
+  cancelAlarm(alarm: AlarmEntry): void
   /** A slot for all events of an action. */
   keepSlot(action: Action): number
   /** Adds the next event of a slot that is kept. */

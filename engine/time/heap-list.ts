@@ -1,5 +1,5 @@
 import { Heap } from 'heap-js'
-import type { Action, EventHandle, KeepingEventList } from './event-list.ts'
+import { type Action, type EventHandle, type KeepingEventList, perform, type RunBounds } from './event-list.ts'
 import { KEY_STRIDE, type Order } from './order.ts'
 
 interface Entry {
@@ -74,9 +74,12 @@ export class HeapList implements KeepingEventList {
     this.insertKept(this.now, order, slot)
   }
 
-  get tag(): number {
-    return this.key | 0
+  /** Here an alarm is always an ordinary event. */
+  linkAlarm(): boolean {
+    return false
   }
+
+  cancelAlarm(): void {}
 
   takeAtOnce(): number {
     return -1
@@ -115,6 +118,16 @@ export class HeapList implements KeepingEventList {
     this.size--
     if (this.heap.length > 2 * this.size + SLACK) {
       this.heap.init([...this.entries.values()])
+    }
+    return true
+  }
+
+  run(bounds: RunBounds): boolean {
+    while (this.taken < bounds.last) {
+      const action = this.take(bounds.limit)
+      if (action === undefined) return false
+      bounds.hash?.add(this.now, this.key | 0)
+      perform(action)
     }
     return true
   }

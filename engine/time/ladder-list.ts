@@ -1,5 +1,5 @@
-import type { Action, EventHandle, KeepingEventList } from './event-list.ts'
-import { Ladder } from './ladder.ts'
+import { type Action, type EventHandle, type KeepingEventList, perform, type RunBounds } from './event-list.ts'
+import { NearAlarms } from './near-alarms.ts'
 import { KEY_STRIDE, Order, ORDER_CLASSES } from './order.ts'
 import { KEPT } from './slot-pool.ts'
 
@@ -8,23 +8,16 @@ const SLACK = 1024
 
 /**
  * Future event list in amortised constant time: a sorted batch of what comes next, a ladder of buckets for what comes
- * later, and a ring for events at the current instant.
+ * later, a ring for events at the current instant, and a short list of alarms. The next event is the first of any of them.
  *
  * An event is a slot (slot-pool.ts): `stamp[slot]` is its time, `stamp[slot | 1]` its tie-breaking key, and
  * `actions[slot >> 1]` its action. A cancelled event stays as a tombstone, without an action, until it is reached.
  * @internal
  */
-export class LadderList extends Ladder implements KeepingEventList {
+export class LadderList extends NearAlarms implements KeepingEventList {
   private readonly ring = new InstantRing()
-
-  /** Computed on demand, since most runs never read it. Taking an event leaves its slot in `slots[head - 1]`. */
-  get key(): number {
-    return this.keyAt(this.head - 1)
-  }
-
-  get tag(): number {
-    return this.stamp[this.takenSlot | 1]! | 0
-  }
+  /** Only `take` sets it, since most runs never read it. */
+  key = NaN
 
   insert(time: number, order: Order, action: Action): number {
     // `takeSlot`, in place: where V8 stops inlining, there is then one call and not two.
@@ -94,92 +87,106 @@ export class LadderList extends Ladder implements KeepingEventList {
     return renewed
   }
 
+  /**
+   * The usual cases, an event of the batch or an alarm that is strictly the earliest, are written in place: V8 would not
+   * inline them, and would box the times that it passes.
+   */
+  run(bounds: RunBounds): boolean {
+    const { limit, hash } = bounds
+    while (this.taken < bounds.last) {
+      let action: Action | undefined
+      let tag = 0
+      if (this.ring.occupied === 0) {
+        if (this.head === this.tail && this.takesAny === 0) this.refill()
+        const { head, firstAlarm: alarm, actions } = this
+        const time = head < this.tail ? this.times[head]! : Infinity
+        if (alarm !== undefined && alarm.time <= time) {
+          if (alarm.time < time && alarm.time <= limit) {
+            this.takeAlarm(alarm)
+            tag = alarm.insertion | 0
+            action = alarm.action
+          }
+        } else if (head < this.tail && time <= limit) {
+          const slot = this.slots[head]!
+          action = actions[slot >> 1]
+          if (action !== undefined) {
+            const { link } = this
+            this.head = head + 1
+            this.now = time
+            this.taken++
+            this.takenSlot = slot
+            tag = this.stamp[slot | 1]! | 0
+            if (link[slot | 1] !== KEPT) {
+              actions[slot >> 1] = undefined
+              link[slot] = this.firstFree
+              this.firstFree = slot
+            }
+          }
+        }
+      }
+      if (action === undefined) {
+        action = this.take(bounds.limit)
+        if (action === undefined) return false
+        tag = this.key | 0
+      }
+      if (hash !== undefined) hash.add(this.now, tag)
+      perform(action)
+    }
+    return true
+  }
+
   take(limit: number): Action | undefined {
-    if (this.ring.occupied !== 0) {
-      const action = this.now <= limit ? this.takeNow() : undefined
-      if (action !== undefined) return action
-    } else if (this.head < this.tail || this.refill()) {
-      const { head, actions, link } = this
-      const time = this.times[head]!
-      const slot = this.slots[head]!
-      const action = actions[slot >> 1]
-      if (time <= limit && action !== undefined) {
-        this.head = head + 1
-        this.now = time
-        this.taken++
-        this.takenSlot = slot
-        // `freeUnlessKept`, in place: V8 inlines the actions into the run loop first, and would then call it.
-        if (link[slot | 1] === KEPT) return action
-        actions[slot >> 1] = undefined
-        link[slot] = this.firstFree
-        this.firstFree = slot
-        return action
+    const slot = this.nextSlot()
+    const time = slot < 0 ? Infinity : this.stamp[slot]!
+    const alarm = this.firstAlarm
+    if (alarm !== undefined && alarm.time <= time) {
+      const key = alarm.order * KEY_STRIDE + alarm.insertion
+      if (alarm.time < time || key < this.stamp[slot | 1]!) {
+        if (alarm.time > limit) return undefined
+        this.takeAlarm(alarm)
+        this.key = key
+        return alarm.action
       }
     }
-    // With a second call that takes `limit`, V8 would box it for every event.
-    return this.takeElsewhere(limit)
+    if (slot < 0 || time > limit) return undefined
+    const action = this.actions[slot >> 1]
+    this.removeNext(slot)
+    this.now = time
+    this.key = this.stamp[slot | 1]!
+    this.taken++
+    this.takenSlot = slot
+    this.freeUnlessKept(slot)
+    return action
   }
 
   takeAtOnce(time: number): number {
-    const { head } = this
-    const isNext = head < this.tail ? time < this.times[head]! : time === this.now || this.size === 0
-    if (!isNext || this.ring.occupied !== 0) return -1
+    const { head, firstAlarm: alarm } = this
+    const isNext = head < this.tail ? time < this.times[head]! : time === this.now || this.takesAny > 0
+    if (!isNext || this.ring.occupied !== 0 || (alarm !== undefined && alarm.time <= time)) return -1
     this.now = time
     this.taken++
     return Order.normal * KEY_STRIDE + this.insertions++
   }
 
-  /** Takes the next event of the ring, unless it was cancelled or the batch has one of the present instant. */
-  private takeNow(): Action | undefined {
-    const { head, now } = this
-    // Pending events of this very instant are older than the ring's, so they lead inside their class.
-    if (head === this.tail || this.times[head]! > now) {
-      const slot = this.ring.take(this.ring.first)
-      const action = this.actions[slot >> 1]
-      if (action !== undefined) {
-        this.slots[head - 1] = slot
-        this.taken++
-        this.takenSlot = slot
-        this.freeUnlessKept(slot)
-        return action
-      }
+  /** The slot of the first pending event of the ring and the batch, -1 if there is none. It frees the tombstones before it. */
+  private nextSlot(): number {
+    for (;;) {
+      const order = this.ring.first
+      if (order < 0 && this.count === 0 && !this.refill()) return -1
+      // Pending events of this very instant are older than the ring's, so they lead inside their class.
+      const isInBatch =
+        order < 0 || (this.count > 0 && this.firstTime() === this.now && this.firstKey() < (order + 1) * KEY_STRIDE)
+      const slot = isInBatch ? this.firstSlot() : this.ring.peek(order)
+      if (this.actions[slot >> 1] !== undefined) return slot
+      this.removeNext(slot)
       this.freeTombstone(slot)
     }
-    return undefined
   }
 
-  /** The rare cases: an event of the present instant is due, a tombstone is ahead, the batch is empty. */
-  private takeElsewhere(limit: number): Action | undefined {
-    for (;;) {
-      let slot: number
-      let time = this.now
-      const order = this.ring.first
-      if (order >= 0) {
-        if (time > limit) return undefined
-        // Pending events of this very instant are older than the ring's, so they lead inside their class.
-        if (this.count > 0 && this.firstTime() === time && this.firstKey() < (order + 1) * KEY_STRIDE) {
-          slot = this.takeFirst()
-        } else {
-          slot = this.ring.take(order)
-          this.slots[this.head - 1] = slot
-        }
-      } else {
-        if (this.count === 0 && !this.refill()) return undefined
-        time = this.firstTime()
-        if (time > limit) return undefined
-        slot = this.takeFirst()
-      }
-      const action = this.actions[slot >> 1]
-      if (action === undefined) {
-        this.freeTombstone(slot)
-        continue
-      }
-      this.now = time
-      this.taken++
-      this.takenSlot = slot
-      this.freeUnlessKept(slot)
-      return action
-    }
+  /** Removes the slot that `nextSlot` has found. */
+  private removeNext(slot: number): void {
+    if (this.count > 0 && this.firstSlot() === slot) this.head++
+    else this.ring.take(this.ring.first)
   }
 
   timeOf(slot: number): number {
@@ -187,20 +194,8 @@ export class LadderList extends Ladder implements KeepingEventList {
   }
 
   peekTime(): number {
-    if (this.size === 0) return Infinity
-    // Tombstones may lie before the first pending event.
-    for (;;) {
-      const order = this.ring.first
-      if (order >= 0) {
-        const slot = this.ring.peek(order)
-        if (this.actions[slot >> 1] !== undefined) return this.now
-        this.freeTombstone(this.ring.take(order))
-        continue
-      }
-      if (this.count === 0 && !this.refill()) return Infinity
-      if (this.actions[this.firstSlot() >> 1] !== undefined) return this.firstTime()
-      this.freeTombstone(this.takeFirst())
-    }
+    const slot = this.nextSlot()
+    return Math.min(slot < 0 ? Infinity : this.stamp[slot]!, this.firstAlarm?.time ?? Infinity)
   }
 
   advance(time: number): void {

@@ -37,17 +37,13 @@ export abstract class SortedBatch extends SlotPool {
     return this.keyAt(this.head)
   }
 
-  protected keyAt(position: number): number {
+  private keyAt(position: number): number {
     return this.stamp[this.slots[position]! + 1]!
   }
 
   /** Slot of the earliest entry. */
   firstSlot(): number {
     return this.slots[this.head]!
-  }
-
-  protected takeFirst(): number {
-    return this.slots[this.head++]!
   }
 
   /** Adds an entry out of order; call `sort` before the next read. */

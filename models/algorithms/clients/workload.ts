@@ -15,7 +15,7 @@ import { RequestAccount } from '../../framework/metrics/account.ts'
 import type { ArrivalPattern } from '../../framework/model/definition.ts'
 import type { ChangingPopulation } from '../../framework/parameters/arrivals/population.ts'
 import { varying } from '../../framework/parameters/widened.ts'
-import type { HostProcess } from '../hosts/host-process.ts'
+import type { HostProcess, Timer } from '../hosts/host-process.ts'
 import { drawClass } from './classes.ts'
 import { followPopulation } from './population.ts'
 import type { WorkloadSettings } from './workload-keys.ts'
@@ -65,7 +65,7 @@ export class Workload<P extends WorkloadSettings, Demands> {
   private readonly mix: { readonly classes: RequestClass<Demands>[]; readonly stream: RandomStream } | undefined
   private readonly slowdowns: Slowdowns | undefined
   /** By closed-loop client: sends its next request. It is undefined while the client has left and has no request. */
-  private readonly senders: ((() => void) | undefined)[] = []
+  private readonly senders: (Timer | undefined)[] = []
   /** The closed-loop clients with a lower number are present. */
   private present = 0
   /** The number of the current open-loop arrival. */
@@ -111,8 +111,7 @@ export class Workload<P extends WorkloadSettings, Demands> {
    * @param wait before it thinks, s
    */
   next(client: number, wait = 0): void {
-    const clock = this.loop.processOf?.(client) ?? this.sim
-    clock.schedule(wait + this.think(), this.senders[client]!)
+    this.senders[client]!.after(wait + this.think())
   }
 
   /** Draws a think time, s. */
@@ -199,14 +198,13 @@ export class Workload<P extends WorkloadSettings, Demands> {
     for (let client = present; client < number; client++) {
       // It has not yet gone, and so simply stays.
       if (senders[client] !== undefined) continue
-      if (client >= senders.length)
-        this.loop.processOf?.(client).on('restart', () => senders[client] && this.next(client))
-      senders[client] = this.senderOf(client, send)
+      const process = this.loop.processOf?.(client)
+      if (client >= senders.length) process?.on('restart', () => senders[client] && this.next(client))
+      senders[client] = (process ?? this.sim).alarm(this.senderOf(client, send))
       this.next(client)
     }
   }
 
-  /** V8 would allocate a closure that is assigned to `senders` directly in the old generation, and keep its run alive. */
   private senderOf(client: number, send: (client: number) => void): () => void {
     return () => (this.hasLeft(client) ? (this.senders[client] = undefined) : send(client))
   }

@@ -5,15 +5,14 @@
  * the closed form for the number of slices in a burst.
  * @module
  */
-import type { Counter, Simulation, TimeWeighted } from '../../../engine/index.ts'
+import type { Alarm, Counter, Simulation, TimeWeighted } from '../../../engine/index.ts'
+import { Chain } from '../queue/chain.ts'
 import { spectatorOf } from '../../framework/model/spectator.ts'
 
 /** Configuration of the cores; times in seconds. */
 export interface CoresOptions {
   /** Number of cores, >= 1. */
   readonly cores: number
-  /** Number of threads that may run on them, >= 1; threads are named 0, 1, ... */
-  readonly threads: number
   /** Cost of giving a core to another thread than the one it ran last, >= 0. */
   readonly contextSwitch: number
   /** Extra switch cost per thread left in the run queue, >= 0, beyond the tolerated ones. */
@@ -28,14 +27,42 @@ export interface CoresOptions {
   readonly preemptionCost?: number
 }
 
-const NO_THREAD = -1
+/** A thread as the cores see it. A model extends it with what the thread works on. */
+export class CoreThread {
+  readonly number: number
+  /** The core that it ran on last. */
+  home: Core | undefined = undefined
+  /** The CPU time that its burst needs after the current slice, s. */
+  remaining = NaN
+  isQueued = false
+  /** The next thread of the run queue. */
+  behind: this | undefined = undefined
+
+  constructor(number: number) {
+    this.number = number
+  }
+}
+
+class Core {
+  /** The thread on it, or the last one that was. */
+  thread: CoreThread | undefined = undefined
+  isIdle = false
+  /** Its neighbours in the ring of idle cores. */
+  next: Core = this
+  previous: Core = this
+  readonly sliceEnd: Alarm
+
+  constructor(sim: Simulation, endSlice: (core: Core) => void) {
+    this.sliceEnd = sim.alarm(() => endSlice(this))
+  }
+}
 
 /**
  * Identical cores and the run queue before them: threads that want a core get it first come, first served, for one
  * burst or one quantum at a time. A thread that finds several cores idle takes the one it ran on last, else the one that
  * has been idle longest, so that as long as there is a core for each thread no thread pays for a switch.
  */
-export class Cores {
+export class Cores<Thread extends CoreThread> {
   /** Busy cores over time; switching counts as busy. */
   readonly busy: TimeWeighted
   /** Threads that wait for a core, over time. */
@@ -44,158 +71,103 @@ export class Cores {
   readonly switches: Counter
   /** Core time spent on switching, s. */
   readonly switching: Counter
-  private readonly sim: Simulation
   private readonly options: Required<CoresOptions>
-  private readonly onBurstEnd: (thread: number) => void
-  private readonly sliceEnds: (() => void)[]
-  /** By core: the thread on it, or the last one that was. */
-  private readonly last: Int32Array
-  /** By thread: the core it ran on last. */
-  private readonly home: Int32Array
-  /** By thread: CPU time its burst still needs, and how much of that the current slice is to deliver. */
-  private readonly remaining: Float64Array
-  private readonly slice: Float64Array
-  /** Threads waiting for a core: a ring buffer that holds each thread at most once. */
-  private readonly runQueue: Int32Array
-  private head = 0
-  private length = 0
-  private readonly idle: IdleCores
+  private readonly onBurstEnd: (thread: Thread) => void
+  private readonly runQueue = new Chain<Thread>()
+  /** The anchor of the ring of idle cores, longest idle first. */
+  private readonly idle: Core
+  private busyCores = 0
 
   /** @param onBurstEnd called when a thread has received all of a burst; it may call `run` for the same thread. */
-  constructor(sim: Simulation, options: CoresOptions, onBurstEnd: (thread: number) => void) {
-    const { cores, threads, contextSwitch, crowding, tolerated, interference, quantum, preemptionCost = 0 } = options
-    this.sim = sim
+  constructor(sim: Simulation, options: CoresOptions, onBurstEnd: (thread: Thread) => void) {
+    const { cores, contextSwitch, crowding, tolerated, interference, quantum, preemptionCost = 0 } = options
     // A small object of one shape is read faster than all parameters of a model.
-    this.options = { cores, threads, contextSwitch, crowding, tolerated, interference, quantum, preemptionCost }
+    this.options = { cores, contextSwitch, crowding, tolerated, interference, quantum, preemptionCost }
     this.onBurstEnd = onBurstEnd
     this.busy = sim.timeWeighted('busy cores')
     this.waiting = sim.timeWeighted('run queue')
     this.switches = sim.counter('switches')
     this.switching = sim.counter('switching')
-    this.sliceEnds = Array.from({ length: cores }, (_, core) => () => this.endSlice(core))
-    this.last = new Int32Array(cores).fill(NO_THREAD)
-    this.home = new Int32Array(threads).fill(NO_CORE)
-    this.remaining = new Float64Array(threads)
-    this.slice = new Float64Array(threads)
-    this.runQueue = new Int32Array(threads)
-    this.idle = new IdleCores(cores)
-    const doing = (core: number): string => (this.idle.has(core) ? '' : `thread ${this.last[core]}`)
+    const makeCore = (): Core => new Core(sim, (core) => this.endSlice(core))
+    const all = Array.from({ length: cores }, makeCore)
+    this.idle = makeCore()
+    for (const core of all) this.addIdle(core)
+    const doing = (i: number): string => (all[i]!.isIdle ? '' : `thread ${all[i]!.thread!.number}`)
     spectatorOf(sim)?.workers?.({ name: 'cores', count: cores, doing })
   }
 
   /** A thread's state, for observers; undefined if it needs no core. */
-  doing(thread: number): 'computes' | 'waits for a core' | undefined {
-    const core = this.home[thread]!
-    if (core !== NO_CORE && this.last[core] === thread && !this.idle.has(core)) return 'computes'
-    for (let i = 0; i < this.length; i++)
-      if (this.runQueue[(this.head + i) % this.runQueue.length] === thread) return 'waits for a core'
-    return undefined
+  doing(thread: Thread): 'computes' | 'waits for a core' | undefined {
+    if (thread.home?.thread === thread && !thread.home.isIdle) return 'computes'
+    return thread.isQueued ? 'waits for a core' : undefined
   }
 
   /** A thread that is not on a core and does not wait for one wants `work` seconds, >= 0, of CPU time. */
-  run(thread: number, work: number): void {
-    this.remaining[thread] = work
-    const core = this.idle.take(this.home[thread]!)
-    if (core === NO_CORE) {
-      this.enqueue(thread)
-      return
-    }
-    this.busy.set(this.options.cores - this.idle.count)
-    this.dispatch(core, thread, 0)
+  run(thread: Thread, work: number): void {
+    thread.remaining = work
+    this.ready(thread)
   }
 
-  /** @param preemption the cost of having taken the core from its last thread, s */
-  private dispatch(core: number, thread: number, preemption: number): void {
-    const { contextSwitch, crowding, tolerated, interference, quantum } = this.options
+  /** Gives a thread an idle core, or queues it. */
+  private ready(thread: Thread): void {
+    if (this.idle.next === this.idle) {
+      thread.isQueued = true
+      this.runQueue.push(thread)
+      this.waiting.set(this.runQueue.length)
+    } else this.dispatch(this.wake(thread.home?.isIdle === true ? thread.home : this.idle.next), thread, false)
+  }
+
+  /** @param hasPreempted whether the core was taken from a thread that still needs it */
+  private dispatch(core: Core, thread: Thread, hasPreempted: boolean): void {
+    const { options } = this
     let cost = 0
-    if (this.last[core] !== thread) {
-      cost = preemption + contextSwitch + crowding * Math.max(0, this.length - tolerated)
+    if (core.thread !== thread) {
+      const crowd = Math.max(0, this.runQueue.length - options.tolerated)
+      cost = (hasPreempted ? options.preemptionCost : 0) + options.contextSwitch + options.crowding * crowd
       this.switches.increment()
       this.switching.increment(cost)
+      core.thread = thread
     }
-    this.last[core] = thread
-    this.home[thread] = core
-    const wanted = this.remaining[thread]!
+    thread.home = core
     // A burst of ten quanta ends with the tenth, although ten subtractions would leave a rounding error.
-    const slice = wanted <= quantum * (1 + 1e-9) ? wanted : quantum
-    this.slice[thread] = slice
-    const slowdown = 1 + interference * (this.busy.level - 1)
-    this.sim.schedule(cost + slice * slowdown, this.sliceEnds[core]!)
+    const slice = thread.remaining <= options.quantum * (1 + 1e-9) ? thread.remaining : options.quantum
+    thread.remaining -= slice
+    core.sliceEnd.after(cost + slice * (1 + options.interference * (this.busyCores - 1)))
   }
 
-  private endSlice(core: number): void {
-    const thread = this.last[core]!
-    const left = this.remaining[thread]! - this.slice[thread]!
-    const contended = this.length > 0
+  private endSlice(core: Core): void {
+    const thread = core.thread as Thread
+    const isPreempted = thread.remaining > 0
+    const contended = this.runQueue.length > 0
     // Freed before the thread continues: if no other thread waits, it gets its core back at no cost.
     if (!contended) {
-      this.idle.add(core)
-      this.busy.set(this.options.cores - this.idle.count)
+      this.addIdle(core)
+      this.busy.set(--this.busyCores)
     }
-    if (left > 0) this.run(thread, left)
+    if (isPreempted) this.ready(thread)
     else this.onBurstEnd(thread)
-    if (contended) this.dispatch(core, this.dequeue(), left > 0 ? this.options.preemptionCost : 0)
+    if (!contended) return
+    const next = this.runQueue.shift()!
+    next.isQueued = false
+    this.waiting.set(this.runQueue.length)
+    this.dispatch(core, next, isPreempted)
   }
 
-  private enqueue(thread: number): void {
-    const tail = this.head + this.length
-    this.runQueue[tail < this.runQueue.length ? tail : tail - this.runQueue.length] = thread
-    this.length++
-    this.waiting.set(this.length)
+  private addIdle(core: Core): void {
+    const { idle } = this
+    core.previous = idle.previous
+    core.next = idle
+    idle.previous.next = core
+    idle.previous = core
+    core.isIdle = true
   }
 
-  private dequeue(): number {
-    const thread = this.runQueue[this.head]!
-    if (++this.head === this.runQueue.length) this.head = 0
-    this.length--
-    this.waiting.set(this.length)
-    return thread
-  }
-}
-
-/** Stands for no core at all. */
-const NO_CORE = -1
-
-/** The idle cores, longest idle first: a list linked through two arrays, with `cores` itself as its anchor. */
-class IdleCores {
-  count = 0
-  private readonly next: Int32Array
-  private readonly previous: Int32Array
-  private readonly isIdle: Uint8Array
-  private readonly anchor: number
-
-  constructor(cores: number) {
-    this.anchor = cores
-    this.next = new Int32Array(cores + 1).fill(cores)
-    this.previous = new Int32Array(cores + 1).fill(cores)
-    this.isIdle = new Uint8Array(cores)
-    for (let core = 0; core < cores; core++) this.add(core)
-  }
-
-  has(core: number): boolean {
-    return this.isIdle[core] === 1
-  }
-
-  add(core: number): void {
-    const { next, previous, anchor } = this
-    const tail = previous[anchor]!
-    next[tail] = core
-    previous[core] = tail
-    next[core] = anchor
-    previous[anchor] = core
-    this.isIdle[core] = 1
-    this.count++
-  }
-
-  /** Removes and returns the preferred core if it is idle, else the one idle longest; NO_CORE when none is idle. */
-  take(preferred: number): number {
-    if (this.count === 0) return NO_CORE
-    const { next, previous } = this
-    const core = preferred !== NO_CORE && this.isIdle[preferred] === 1 ? preferred : next[this.anchor]!
-    next[previous[core]!] = next[core]!
-    previous[next[core]!] = previous[core]!
-    this.isIdle[core] = 0
-    this.count--
+  /** Takes a core out of the ring of idle ones. */
+  private wake(core: Core): Core {
+    core.previous.next = core.next
+    core.next.previous = core.previous
+    core.isIdle = false
+    this.busy.set(++this.busyCores)
     return core
   }
 }

@@ -5,12 +5,15 @@
  * `stated-faults.ts` tells a model, from its parameters, whether the faults of a study can lose or delay requests.
  * @module
  */
-import type { EventHandle, Simulation } from '../../../engine/index.ts'
+import { type Alarm, type EventHandle, later, Order, type Simulation } from '../../../engine/index.ts'
 import { isOfMachines, isOfSpeed } from '../../framework/network/site-fault.ts'
 import { getOrInsert } from '../../framework/values/maps.ts'
 import type { ModelNetwork } from '../../framework/model/definition.ts'
 
 type Host = ReturnType<ModelNetwork['hostAt']>
+
+/** An alarm of the simulation or of a host. */
+export type Timer = Pick<Alarm, 'after' | 'at' | 'cancel'>
 
 /** The timers of a host, as the simulation has them. A handle is valid only for the clock that gave it. */
 export interface Clock {
@@ -18,10 +21,11 @@ export interface Clock {
   timeOut(delay: number, action: () => void): EventHandle
   timeOutAt(deadline: number, action: () => void): EventHandle
   cancel(handle: EventHandle): boolean
+  alarm(action: () => void, order?: Order): Timer
 }
 
 /** The handle of nothing, which may be cancelled like any other. */
-export const noEvent: EventHandle = -1
+const noEvent: EventHandle = -1
 
 /** A timer, or work. */
 interface Task {
@@ -63,6 +67,18 @@ export class HostProcess implements Clock {
 
   timeOutAt(deadline: number, action: () => void): EventHandle {
     return this.add(action, (expire) => this.sim.timeOutAt(deadline, expire))
+  }
+
+  alarm(action: () => void, order: Order = Order.normal): Timer {
+    const { sim } = this
+    const { set, cancel } = this.single((time) => this.add(action, (expire) => sim.scheduleAt(time, expire, order)))
+    return { after: (delay) => set(later(sim.now, delay)), at: set, cancel }
+  }
+
+  /** An alarm whose delays are `work`. */
+  workAlarm(action: () => void): Omit<Timer, 'at'> {
+    const { set, cancel } = this.single((time) => this.work(time, action))
+    return { after: set, cancel }
   }
 
   /** Performs an action now, at the end of a pause, or never if the process is down. */
@@ -121,6 +137,17 @@ export class HostProcess implements Clock {
       task.event = this.endOf(work.left, task.expire)
     }
     for (const hook of this.hooks.speed) hook()
+  }
+
+  /** Keeps at most one of the tasks that `start` begins. */
+  private single(start: (time: number) => EventHandle): { set(time: number): void; cancel(): boolean } {
+    let handle = noEvent
+    const cancel = (): boolean => this.cancel(handle)
+    const set = (time: number): void => {
+      cancel()
+      handle = start(time)
+    }
+    return { set, cancel }
   }
 
   /** A process that is down starts nothing. */

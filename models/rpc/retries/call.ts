@@ -1,4 +1,5 @@
 import type { EventHandle, Law } from '../../../engine/index.ts'
+import type { Timer } from '../../algorithms/hosts/host-process.ts'
 import type { RequestClass } from '../../algorithms/clients/workload.ts'
 import type { Socket } from '../../framework/network/sending.ts'
 
@@ -19,6 +20,13 @@ export interface Caller {
 
 /** What the server knows of a call. */
 export type RecordState = 'none' | 'in progress' | 'done'
+
+/** The end of the retention of a record in the duplicate table. The object is reused for later records. */
+export interface Expiry {
+  /** Undefined once no duplicate of the call can arrive any more. */
+  call: Call | undefined
+  readonly alarm: Timer
+}
 
 /**
  * One remote procedure call from its start until the last packet and the last execution of it have gone. Client, network
@@ -79,7 +87,7 @@ export class Call {
   over = false
 
   /** The time-out or back-off that is running; belongs to the client. */
-  timer: EventHandle = NaN
+  timer: Timer | undefined = undefined
   /** Timer of the hedged request; belongs to the client, valid while `hedges` is 0. */
   hedgeTimer: EventHandle | undefined = undefined
   /** Timer that retransmits the reply; belongs to the server. */
@@ -101,17 +109,16 @@ export class Call {
   record: RecordState = 'none'
   /** A later call of the same caller has arrived, so this call will not be retried. */
   superseded = false
-  /** The end of retention; belongs to the duplicate table, valid while the record is done and retention is limited. */
-  expiry: EventHandle = NaN
+  /** Belongs to the duplicate table; present while the record is done and retention is limited. */
+  expiry: Expiry | undefined = undefined
 
   /** Reference count: 1 for the client until the call ends, plus 1 per packet in flight and per execution. */
   pending = 1
 
-  // The callbacks of its timers. Each is made when it is first needed, and kept when the object is reused.
-  onTimeOut: (() => void) | undefined = undefined
-  onBackedOff: (() => void) | undefined = undefined
+  // The alarms and the callback of its timers. Each is made when it is first needed, and kept when the object is reused.
+  timeOutAlarm: Timer | undefined = undefined
+  backoffAlarm: Timer | undefined = undefined
   onHedge: (() => void) | undefined = undefined
-  onExpiry: (() => void) | undefined = undefined
 
   constructor(kind: RequestClass<Demands>) {
     this.kind = kind
@@ -151,7 +158,7 @@ export class Call {
     this.acknowledged = false
     this.succeeded = false
     this.over = false
-    this.timer = 0
+    this.timer = undefined
     this.hedgeTimer = undefined
     this.replyTimer = undefined
     this.pass = 0
@@ -162,7 +169,7 @@ export class Call {
     this.cancels = undefined
     this.record = 'none'
     this.superseded = false
-    this.expiry = 0
+    this.expiry = undefined
     this.pending = 1
   }
 }

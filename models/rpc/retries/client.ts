@@ -1,6 +1,6 @@
-import type { Simulation } from '../../../engine/index.ts'
+import { Order, type Simulation } from '../../../engine/index.ts'
 import { Breaker, Streak } from '../../algorithms/circuit-breaker/breaker.ts'
-import { type Clock, noEvent, type Processes } from '../../algorithms/hosts/host-process.ts'
+import type { Clock, Processes, Timer } from '../../algorithms/hosts/host-process.ts'
 import { startBackoff } from '../../algorithms/retry/backoff.ts'
 import { RetryBudget } from '../../algorithms/retry/budget.ts'
 import { Drain } from '../../algorithms/retry/drain.ts'
@@ -46,6 +46,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
   const { processes, routes } = to
   const choices = p.replicas > 1 ? sim.stream('replica') : undefined
   const clockOf = (call: Call): Clock => (processes === undefined ? sim : processes(call.host))
+  const timeOutLine = sim.alarmLine(Order.late)
   const attempts = attemptLimit(p)
   const settings = { timeout: p.timeout, timeoutFactor: p.timeoutFactor, timeoutCap: p.timeoutCap }
   const timeouts = startPolicy(sim, timeout, p.timeoutPolicy, { name: 'timeout', settings })
@@ -104,7 +105,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
       call.lateReplies++
       return
     }
-    clockOf(call).cancel(call.timer)
+    call.timer?.cancel()
     call.succeeded = true
     timeouts.replied?.({
       sinceFirst: sim.now - call.startedAt,
@@ -119,7 +120,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
   /** An error has come. It counts only if the client still waits for that attempt. */
   function receiveError(call: Call, attempt: number, cause = serverFailure): void {
     if (call.over || attempt !== call.requests || attempt === call.failed) return
-    clockOf(call).cancel(call.timer)
+    call.timer?.cancel()
     retry(call, cause)
   }
 
@@ -140,12 +141,17 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
     call.sentAt = sim.now
     call.timeout = timeouts.choose(++call.tries, call.timeout)
     const until = Math.min(sim.deadline(call.timeout), call.deadlineAt)
-    call.onTimeOut ??= timedOut.bind(undefined, call)
-    call.timer = until < Infinity ? clockOf(call).timeOutAt(until, call.onTimeOut) : noEvent
+    call.timer = call.timeOutAlarm ??= makeTimeOut(call)
+    if (until < Infinity) call.timer.at(until)
     if (choices !== undefined) call.server = choices.integer(0, p.replicas - 1)
     const route = routes[call.server]!
     to.resets?.watch(call)
     route.sendRequest(call, call.requestSize, route.server.receiveRequest)
+  }
+
+  function makeTimeOut(call: Call): Timer {
+    const action = timedOut.bind(undefined, call)
+    return processes?.(call.host).alarm(action, Order.late) ?? timeOutLine.alarm(action)
   }
 
   /** The circuit breaker is open. */
@@ -211,14 +217,15 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
       return p.waitsForDeadline ? waitForDeadline(call) : finish(call, cause.reason)
     call.backedOff += pause
     if (pause === 0) return sendRequest(call)
-    call.onBackedOff ??= sendRequest.bind(undefined, call)
-    call.timer = clockOf(call).schedule(pause, call.onBackedOff)
+    call.timer = call.backoffAlarm ??= clockOf(call).alarm(sendRequest.bind(undefined, call))
+    call.timer.after(pause)
   }
 
   /** The deadline ends the back-off, and with it the call. */
   function waitForDeadline(call: Call): void {
     call.backedOff += call.deadlineAt - sim.now
-    call.timer = clockOf(call).timeOutAt(call.deadlineAt, () => finish(call, 'timed-out'))
+    call.timer = clockOf(call).alarm(() => finish(call, 'timed-out'), Order.late)
+    call.timer.at(call.deadlineAt)
   }
 
   /** @param reason why its last attempt has failed */

@@ -92,9 +92,11 @@ export function openLedger(sim: Simulation, p: Settings, loop: Loop, network?: M
 
   /** Keeps the object of a call for reuse if nothing refers to it any more. Call it when a reference has gone. */
   function recycle(call: Call): void {
-    const isInTable = call.record !== 'none' || call.caller?.recorded === call
     // A network tells calls apart by their objects, also after their end.
-    if (call.pending === 0 && !isInTable && network === undefined) unused.put(call)
+    if (call.pending > 0 || call.caller?.recorded === call || network !== undefined) return
+    // No duplicate can arrive any more, so a record that remains in the table needs only its expiry.
+    if (call.expiry !== undefined) call.expiry.call = undefined
+    unused.put(call)
   }
 
   /** The client has the reply, or has given up after a failure of this kind. */

@@ -2,8 +2,8 @@ import { type EventHandle, type Lease, Resource, type Simulation } from '../../.
 import type { Remark } from '../../framework/metrics/remarks.ts'
 import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import { FreeList } from '../../framework/values/free-list.ts'
-import { type Clock, type HostProcess, noEvent } from '../../algorithms/hosts/host-process.ts'
-import type { Call, Caller } from './call.ts'
+import type { Clock, HostProcess, Timer } from '../../algorithms/hosts/host-process.ts'
+import type { Call, Caller, Expiry } from './call.ts'
 import { type Ledger, makeSlice } from './ledger.ts'
 import { limit, semanticsOf, type Settings } from './parameters.ts'
 
@@ -38,10 +38,9 @@ interface Execution {
   /** The number of executions that have ended in this object. */
   uses: number
   isWaiting: boolean
-  /** The event that ends it; valid once it no longer waits. */
-  end: EventHandle
+  /** Set while it runs. */
+  readonly end: Omit<Timer, 'at'>
   readonly onTurn: () => void
-  readonly onDone: () => void
   readonly onCrash: () => void
 }
 
@@ -111,6 +110,7 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
   }
 
   function makeExecution(call: Call): Execution {
+    const onDone = (): void => done(execution)
     const execution: Execution = {
       call,
       isHedge: false,
@@ -118,9 +118,8 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
       place: undefined,
       uses: 0,
       isWaiting: true,
-      end: noEvent,
+      end: process?.workAlarm(onDone) ?? sim.alarm(onDone),
       onTurn: () => run(execution),
-      onDone: () => done(execution),
       onCrash: () => leave(execution),
     }
     return execution
@@ -145,15 +144,14 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
     call.cancels.push((reached) => {
       const hasLeft = execution.uses !== uses
       if (hasLeft || (reached !== undefined && reached.busy !== server.busy)) return
-      if (execution.isWaiting || clock.cancel(execution.end)) leave(execution)
+      if (execution.isWaiting || execution.end.cancel()) leave(execution)
     })
   }
 
   function run(execution: Execution): void {
     execution.isWaiting = false
     execution.isTooLate = p.propagateDeadline && sim.now >= execution.call.expiresAt
-    const time = execution.isTooLate ? 0 : workOf(execution)
-    execution.end = process === undefined ? sim.schedule(time, execution.onDone) : process.work(time, execution.onDone)
+    execution.end.after(execution.isTooLate ? 0 : workOf(execution))
   }
 
   function done(execution: Execution): void {
@@ -226,15 +224,16 @@ export type Server = ReturnType<typeof makeServer>
  *   the same activity acknowledges the reply to the last one.
  */
 export function makeTable(sim: Simulation, retention: number, ledger: Ledger, process: HostProcess | undefined) {
-  const clock: Clock = process ?? sim
+  const clock = process ?? sim.alarmLine()
   /** Records in the table. */
   const size = sim.timeWeighted('duplicate table')
+  const unused = new FreeList<Expiry>()
 
   /** Begins the record of a call that is not in the table. */
   function begin(call: Call): void {
     call.record = 'in progress'
     size.add(1)
-    process?.hold(call, lose.bind(undefined, call))
+    process?.hold(call, free.bind(undefined, call))
     if (call.caller !== undefined) noteLatest(call.caller, call)
   }
 
@@ -252,34 +251,40 @@ export function makeTable(sim: Simulation, retention: number, ledger: Ledger, pr
     if (call.superseded) return free(call)
     call.record = 'done'
     if (retention === 0) return
-    call.onExpiry ??= free.bind(undefined, call)
-    call.expiry = clock.schedule(retention, call.onExpiry)
+    const expiry = (call.expiry = unused.take() ?? makeExpiry())
+    expiry.call = call
+    expiry.alarm.after(retention)
+  }
+
+  function makeExpiry(): Expiry {
+    const expiry: Expiry = { call: undefined, alarm: clock.alarm(() => expire(expiry)) }
+    return expiry
+  }
+
+  function expire(expiry: Expiry): void {
+    if (expiry.call !== undefined) return free(expiry.call)
+    size.add(-1)
+    unused.put(expiry)
   }
 
   /** The client has confirmed that it has the reply. */
   function acknowledge(call: Call): void {
     if (call.record !== 'done') return
     call.acknowledged = true
-    freeEarly(call)
+    free(call)
   }
 
   function supersede(call: Call): void {
     call.superseded = true
-    if (call.record === 'done') freeEarly(call)
-  }
-
-  /** The server crashes. */
-  function lose(call: Call): void {
-    if (call.record === 'done') freeEarly(call)
-    else free(call)
-  }
-
-  function freeEarly(call: Call): void {
-    if (retention > 0) clock.cancel(call.expiry)
-    free(call)
+    if (call.record === 'done') free(call)
   }
 
   function free(call: Call): void {
+    if (call.expiry !== undefined) {
+      call.expiry.alarm.cancel()
+      unused.put(call.expiry)
+      call.expiry = undefined
+    }
     call.record = 'none'
     size.add(-1)
     process?.letGo(call)

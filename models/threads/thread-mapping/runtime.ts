@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { spectatorOf } from '../../framework/model/spectator.ts'
-import { Cores } from '../../algorithms/cores/cores.ts'
+import { Cores, CoreThread } from '../../algorithms/cores/cores.ts'
 import type { Mapping } from './parameters.ts'
 import { carriersOf, hasActivations, userThreads } from './theory.ts'
 
@@ -26,8 +26,9 @@ export function makeRuntime(sim: Simulation, options: Mapping, program: Program)
   const threads = userThreads(options)
   const carriers = carriersOf(options)
   const costs = { contextSwitch: kernelSwitch, crowding: 0, tolerated: 0, interference: 0 }
+  const onCores = Array.from({ length: carriers }, (_, number) => new CoreThread(number))
   const seen = {
-    cores: new Cores(sim, { cores, threads: carriers, quantum, ...costs }, computed),
+    cores: new Cores(sim, { cores, quantum, ...costs }, ({ number }) => computed(number)),
     /** Idle cores that a ready user thread could use if only it had a kernel thread, over time. */
     wasted: sim.timeWeighted('wasted cores'),
   }
@@ -43,7 +44,8 @@ export function makeRuntime(sim: Simulation, options: Mapping, program: Program)
   const homes = new Int32Array(threads).fill(NOBODY)
   /** By user thread: CPU time of its next step, s. */
   const needed = new Float64Array(threads)
-  const doing = (carrier: number): string => (asleep.has(carrier) ? '' : (seen.cores.doing(carrier) ?? 'blocks'))
+  const doing = (carrier: number): string =>
+    asleep.has(carrier) ? '' : (seen.cores.doing(onCores[carrier]!) ?? 'blocks')
   spectatorOf(sim)?.workers?.({ name: 'kernel threads', count: carriers, doing })
 
   /** Makes an inactive thread ready; its next step needs `work` seconds of CPU time. */
@@ -76,7 +78,7 @@ export function makeRuntime(sim: Simulation, options: Mapping, program: Program)
     const cost = last === thread || last === NOBODY ? 0 : options.userSwitch
     mounted[carrier] = carried[carrier] = thread
     homes[thread] = carrier
-    seen.cores.run(carrier, cost + needed[thread]!)
+    seen.cores.run(onCores[carrier]!, cost + needed[thread]!)
   }
 
   /** A kernel thread has used the CPU time of the step it was carrying, or of an upcall. */
@@ -98,7 +100,7 @@ export function makeRuntime(sim: Simulation, options: Mapping, program: Program)
   function notify(carrier: number, thread: number, blocked: number): void {
     sim.schedule(blocked, () => program.over(thread))
     mounted[carrier] = UPCALL
-    if (options.upcall > 0) seen.cores.run(carrier, options.upcall)
+    if (options.upcall > 0) seen.cores.run(onCores[carrier]!, options.upcall)
     else dispatch(carrier)
   }
 

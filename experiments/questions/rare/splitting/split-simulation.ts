@@ -65,6 +65,8 @@ export class SplitSimulation extends Simulation {
     this.sites = sites
     // The methods are replaced on this one list, so that ordinary runs pay nothing. The ladder's `insert` calls `insertKept`.
     const { insert, insertKept } = events
+    // Every alarm is then inserted as an ordinary event.
+    events.linkAlarm = () => false
     if (eventList === 'heap') {
       events.insert = (time, order, action) => {
         draws.scheduled(time)
