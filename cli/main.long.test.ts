@@ -22,11 +22,11 @@ describe('wrong use', () => {
     ],
     [
       ['run', 'queueing/mmc', '--set', 'servers=2.5'],
-      'parameter "servers" = "2.5": expected an integer >= 1 (unit servers).',
+      'parameter "servers" = "2.5": expected an integer >= 1 and <= 10000000 (unit servers).',
     ],
     [['run', 'queueing/mmc', '--set', 'arrivalRate=8/fortnight'], 'the unknown unit "/fortnight"'],
     [['run', 'queueing/mmc', '--set', 'servers'], 'error: --set servers: expected name=value, such as servers=12.'],
-    [['run', 'queueing/mmc', '--replications', '0'], 'Expected an integer >= 1.'],
+    [['run', 'queueing/mmc', '--replications', '0'], 'Expected an integer >= 1 and <= 2000000.'],
     [['run', 'queueing/mmc', '--horizon', '-5'], 'error: --horizon "-5": expected a duration >= 0 in s'],
     [['sweep', 'queueing/mcm'], 'error: There is no study "queueing/mcm". Did you mean "queueing/mmc"?'],
     [
@@ -51,7 +51,7 @@ it('ends with code 1 when a model refuses its parameters, or a study is bad', ()
   const bad = copy.run('sweep', 'bad.yaml')
   expect(bad).toMatchObject({ code: 1, out: '' })
   expect(bad.err).toBe(
-    'error: bad.yaml:3:17: fix.servers is 2.5; expected an integer >= 1 (unit servers)\n  3 | fix: { servers: 2.5 }\n                      ^\n',
+    'error: bad.yaml:3:17: fix.servers is 2.5; expected an integer >= 1 and <= 10000000 (unit servers)\n  3 | fix: { servers: 2.5 }\n                      ^\n',
   )
 })
 
@@ -214,7 +214,7 @@ describe('the command', () => {
   it('lists models and describes them', () => {
     expect(copy.run('list').out).toMatch(/^queueing\/mmc +- +M\/M\/c queue$/m)
     expect(copy.run('describe', 'queueing/mmc', '--all').out).toMatch(
-      /^servers +10 +an integer >= 1 \(unit servers\) +Number of identical servers, c\.$/m,
+      /^servers +10 +an integer >= 1 and <= 10000000 \(unit servers\) +Number of identical servers, c\.$/m,
     )
   })
 

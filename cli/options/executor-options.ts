@@ -5,7 +5,7 @@ import { type Executor, limitsOf } from '../../experiments/run/executor/executor
 import type { Shard } from '../../experiments/run/store/shard.ts'
 import { parseQuantity } from '../../models/framework/values/quantity.ts'
 import type { Command } from './command.ts'
-import { positiveInteger, type ThreadOptions } from './options.ts'
+import { runCount, type ThreadOptions } from './options.ts'
 import { note } from '../terminal/terminal.ts'
 
 const executors = ['threads', 'serial', 'bullmq', 'slurm'] as const
@@ -40,7 +40,7 @@ export function addExecutorOptions(command: Command): Command {
     .option(
       '--tasks <n>',
       "with --executor slurm: maximum number of tasks in the job array, capped by the cluster's limit",
-      positiveInteger,
+      runCount,
       100,
     )
     .option('--sbatch <option...>', 'with --executor slurm: sbatch options, such as --sbatch=--partition=long')

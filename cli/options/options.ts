@@ -19,6 +19,7 @@ import type { SingleRunOptions } from '../../experiments/study/run-settings/sing
 import { note, warn } from '../terminal/terminal.ts'
 import { assignments } from './assignments.ts'
 import { pointingToVary } from './several-levels.ts'
+import { countLimits, countUpTo, isCount } from '../../models/framework/values/limits.ts'
 
 const eventLists: readonly EventListKind[] = ['heap', 'ladder']
 
@@ -29,7 +30,7 @@ let threads: number | undefined
 export const sharedOptions = {
   set: () => new Option('--set <name=value...>', 'set model parameters, such as servers=12').default([]),
   seed: () => new Option('--seed <text>', 'random seed'),
-  replications: () => new Option('--replications <n>', 'number of independent replications').argParser(positiveInteger),
+  replications: () => new Option('--replications <n>', 'number of independent replications').argParser(runCount),
   warmUp: () =>
     new Option(
       '--warm-up <duration>',
@@ -47,7 +48,7 @@ export const sharedOptions = {
     threads ??= threadsOfMachine()
     return new Option('-j, --jobs <n>', 'number of worker threads')
       .default(threads, `${threads}, one per available core`)
-      .argParser(positiveInteger)
+      .argParser(integerUpTo(countLimits.jobs))
   },
   memory: () =>
     new Option(
@@ -168,11 +169,21 @@ export function outputFolder(path: string): string {
   return path
 }
 
+/** Makes the parser of an integer from 1 to `most`. */
+export function integerUpTo(most: number): (text: string) => number {
+  return (text) => {
+    if (/^\d+$/.test(text) && isCount(Number(text), most)) return Number(text)
+    throw new InvalidArgumentError(`Expected ${countUpTo(most)}.`)
+  }
+}
+
+/** Reads a number of runs, or of anything that needs a run each. */
+export const runCount = integerUpTo(countLimits.runs)
+
+/** Reads a count that costs nothing, or whose limit is checked where it is used. */
 export function positiveInteger(text: string): number {
-  const value = Number(text)
-  if (!/^\d+$/.test(text) || !Number.isSafeInteger(value) || value < 1)
-    throw new InvalidArgumentError('Expected an integer >= 1.')
-  return value
+  if (/^0*[1-9]\d*$/.test(text)) return integerUpTo(Number.MAX_SAFE_INTEGER)(text)
+  throw new InvalidArgumentError('Expected an integer >= 1.')
 }
 
 /** Reads a share, as a number or in percent. */

@@ -5,7 +5,7 @@ import { interruptible } from '../terminal/interrupt.ts'
 import { exitCodes, note, print, stop } from '../terminal/terminal.ts'
 import { chosenExecutor } from './chosen-executor.ts'
 import type { Command } from './command.ts'
-import { positiveInteger, type ThreadOptions } from './options.ts'
+import { runCount, type ThreadOptions } from './options.ts'
 
 /** What `limit` and `plan` are told of their search. */
 export interface SearchOptions extends ThreadOptions {
@@ -25,7 +25,7 @@ export function addSearchOptions(command: Command): Command {
     .option(
       '--at-most <n>',
       'maximum number of replications before a setting is left undecided (default: 1000)',
-      positiveInteger,
+      runCount,
     )
     .option(
       '--results <folder>',

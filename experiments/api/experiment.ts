@@ -26,6 +26,7 @@ import { readVariants, type VariantStudy } from '../study/variants/read-variants
 import { sourceOfObject, withNamedPolicies } from '../study/study-object.ts'
 import type { Findings } from '../run/sweep/findings.ts'
 import { joinedFindings } from '../run/sweep/joined-findings.ts'
+import { checkCount, countLimits } from '../../models/framework/values/limits.ts'
 
 /** Options for running an experiment. */
 export interface Options {
@@ -180,7 +181,7 @@ export function stopped(signal: AbortSignal | undefined): unknown {
 export function checkSweep(given: Options, isObject: boolean): void {
   checkOptions('sweep', given, options)
   const { jobs = 1 } = given
-  if (!(Number.isInteger(jobs) && jobs >= 1)) throw new RangeError(`jobs = ${jobs}: expected an integer >= 1.`)
+  checkCount('jobs', jobs, countLimits.jobs)
   if (isObject && jobs > 1)
     throw new RangeError(`jobs = ${jobs}: a model object runs in this thread; give the name or the path of the model.`)
 }

@@ -33,6 +33,7 @@ import {
 import { withFileWarnings } from './file-warnings.ts'
 import type { Converters, MeasuredReader } from './results.ts'
 import type { VariantStudy } from '../study/variants/read-variants.ts'
+import { checkCount, countLimits } from '../../models/framework/values/limits.ts'
 
 export type { RunRecord, StudyDescription } from '../../analysis/record.ts'
 export type { SummaryRow } from '../../analysis/summary.ts'
@@ -118,6 +119,7 @@ export async function validate(
 ): Promise<ClaimResult[]> {
   checkOptions('validate', options, { jobs: true, signal: true, seed: true })
   const { jobs = 1, signal, seed } = options
+  checkCount('validate: jobs', jobs, countLimits.jobs)
   const executor = await threads(jobs)
   try {
     const results = await validateNames([models].flat(), { executor, signal, seed })

@@ -6,6 +6,7 @@ import type { PlanAnswer, Sizes } from '../questions/plan/plan-answer.ts'
 import { readLasting, readLoad } from '../questions/plan/load.ts'
 import { scenarioOf } from '../questions/plan/scenario.ts'
 import { withFileWarnings } from './file-warnings.ts'
+import { checkCount, countLimits } from '../../models/framework/values/limits.ts'
 
 /** Options of `plan`: see docs/systems/planning.md. */
 export interface PlanQuestion {
@@ -57,6 +58,8 @@ const names: OptionNames<PlanQuestion> = {
 export async function plan(study: string, options: PlanQuestion): Promise<PlanAnswer> {
   checkOptions('plan', options, names)
   const { load, for: lasts, jobs = 1, ...others } = options
+  checkCount('plan: jobs', jobs, countLimits.jobs)
+  for (const name of ['replications', 'atMost'] as const) checkCount(`plan: ${name}`, options[name], countLimits.runs)
   const scenario = await withFileWarnings(() =>
     scenarioOf(study, {
       ...others,

@@ -3,6 +3,7 @@ import { checkOptions, type OptionNames } from '../../engine/index.ts'
 import type { RareAnswer } from '../questions/rare/run/answer.ts'
 import type { RareChoices } from '../questions/rare/run/request.ts'
 import { withFileWarnings } from './file-warnings.ts'
+import { checkCount, countLimits } from '../../models/framework/values/limits.ts'
 
 /** Options of `rare`: see docs/systems/rare-events.md. */
 export interface RareOptions extends RareChoices {
@@ -46,7 +47,7 @@ const names: OptionNames<RareOptions> = {
 export async function rare(subject: string, options: RareOptions): Promise<RareAnswer[]> {
   checkOptions('rare', options, names)
   const { set = {}, jobs = 1, signal } = options
-  if (!(Number.isInteger(jobs) && jobs >= 1)) throw new RangeError(`rare: jobs = ${jobs}: expected an integer >= 1.`)
+  checkCount('rare: jobs', jobs, countLimits.jobs)
   const [{ ask }, { requestOf }, { loadSubject }, { workers }] = await Promise.all([
     import('../questions/rare/run/ask.ts'),
     import('../questions/rare/run/request.ts'),

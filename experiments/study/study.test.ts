@@ -60,7 +60,7 @@ describe('a bad study', () => {
     [`${head}lesson: { story: a }\n`, '3:9: "lesson.try" is missing; expected a sentence'],
     [
       `${head}lesson: { story: a, try: b, set: { servers: no }, answer: c }\n`,
-      '3:45: lesson.set.servers is "no"; expected an integer >= 1 (unit servers)',
+      '3:45: lesson.set.servers is "no"; expected an integer >= 1 and <= 10000000 (unit servers)',
     ],
     [
       `${head}lesson: { ${told}, picture: { overTime: [meanWeight] } }\n`,
@@ -86,7 +86,10 @@ describe('a bad study', () => {
       `${head}lesson: { ${told}, objective: meanWait }\n`,
       '3:60: lesson.objective: it is a number, not true or false; expected a condition such as meanWait < 1',
     ],
-    [`${head}opening: { servers: no }\n`, '3:21: opening.servers is "no"; expected an integer >= 1 (unit servers)'],
+    [
+      `${head}opening: { servers: no }\n`,
+      '3:21: opening.servers is "no"; expected an integer >= 1 and <= 10000000 (unit servers)',
+    ],
     // Parameters.
     [
       `${head}fix: { sever: 1 }\n`,
@@ -96,8 +99,11 @@ describe('a bad study', () => {
       `${head}vary: { server: [1] }\n`,
       `3:9: model "queueing/mmc" has no parameter "server". Did you mean "servers"? It has: ${parameters}`,
     ],
-    [`${head}fix:\n  servers: 0\n`, '4:12: fix.servers is 0; expected an integer >= 1 (unit servers)'],
-    [`${head}fix: { servers: 2.5 }\n`, '3:17: fix.servers is 2.5; expected an integer >= 1 (unit servers)'],
+    [`${head}fix:\n  servers: 0\n`, '4:12: fix.servers is 0; expected an integer >= 1 and <= 10000000 (unit servers)'],
+    [
+      `${head}fix: { servers: 2.5 }\n`,
+      '3:17: fix.servers is 2.5; expected an integer >= 1 and <= 10000000 (unit servers)',
+    ],
     [
       `${head}fix: { servers: [1, 2] }\n`,
       '3:17: fix.servers is [1,2]; expected one value (several belong under "vary")',
@@ -117,7 +123,10 @@ describe('a bad study', () => {
       `${head}vary: { servers: 4 }\n`,
       `3:18: vary.servers is 4; expected ${factorForms}. A parameter with one value belongs under "fix"`,
     ],
-    [`${head}vary: { servers: [1, two] }\n`, '3:22: vary.servers[1] is "two"; expected an integer >= 1 (unit servers)'],
+    [
+      `${head}vary: { servers: [1, two] }\n`,
+      '3:22: vary.servers[1] is "two"; expected an integer >= 1 and <= 10000000 (unit servers)',
+    ],
     [`${head}vary: { servers: [1, 2, 1] }\n`, '3:25: vary.servers has the level 1 twice; keep one'],
     [`${head}vary: { arrivalRate: [1, 1/s] }\n`, '3:26: vary.arrivalRate has the level 1 twice; keep one'],
     [
@@ -151,7 +160,7 @@ describe('a bad study', () => {
     ],
     [
       `${head}vary: { servers: { range: 1..3, step: 0.5 } }\n`,
-      '3:18: vary.servers would have the level 1.5; expected an integer >= 1 (unit servers)',
+      '3:18: vary.servers would have the level 1.5; expected an integer >= 1 and <= 10000000 (unit servers)',
     ],
     [
       `${head}vary: { servers: { range: 1..1e9, step: 1 } }\n`,
@@ -170,7 +179,7 @@ describe('a bad study', () => {
       '3:29: vary.arrivalRate.log is "0..9"; expected a range above 0, such as 1..1024',
     ],
     // Run length.
-    [`${head}run: { replications: 0 }\n`, '3:22: run.replications is 0; expected an integer >= 1'],
+    [`${head}run: { replications: 0 }\n`, '3:22: run.replications is 0; expected an integer >= 1 and <= 2000000'],
     [`${head}run: { confidence: 95 }\n`, '3:20: run.confidence is 95; expected a number between 0 and 1, such as 0.95'],
     [`${head}run: { horizon: -5 }\n`, '3:17: run.horizon is -5; expected a duration >= 0 in s, such as 10ms or 2h'],
     [

@@ -8,7 +8,7 @@
  */
 import { buildRoot, compiledRoot } from '../../../models/framework/package-root.ts'
 import type { Command } from '../../options/command.ts'
-import { outputFolder, positiveInteger } from '../../options/options.ts'
+import { outputFolder, runCount } from '../../options/options.ts'
 import { print, warn } from '../../terminal/terminal.ts'
 import type { RunOptions } from './find-shown.ts'
 
@@ -29,7 +29,7 @@ export function addExplore(program: Command): void {
     .argument('[name=value...]', 'parameter values, as with --set', [])
     .description('open the explorer, a web page for running models and systems interactively')
     .takes('set', 'seed')
-    .option('--replications <n>', 'number of independent replications', positiveInteger)
+    .option('--replications <n>', 'number of independent replications', runCount)
     .takes('warmUp', 'horizon')
     .option('--run <id>', 'show this run of the results folder (default: results); a prefix of its id is enough')
     .option('--port <n>', 'port to listen on, localhost only (default: 6326, or the next free one)')

@@ -9,13 +9,14 @@ import type { Command } from '../../options/command.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
 import {
   doubtsOfStudy,
-  positiveInteger,
+  integerUpTo,
   settingOf,
   type SettingOptions,
   type ThreadOptions,
 } from '../../options/options.ts'
 import { print, warn } from '../../terminal/terminal.ts'
 import { largest, smallest } from '../../../models/framework/values/extremes.ts'
+import { countLimits } from '../../../models/framework/values/limits.ts'
 
 interface ExplainOptions extends SettingOptions, ThreadOptions {
   until?: string
@@ -34,7 +35,7 @@ export function addExplain(program: Command): void {
     .option(
       '--intervals <n>',
       'number of equal intervals into which the run is divided; each gives one value per metric',
-      positiveInteger,
+      integerUpTo(countLimits.intervals),
       100,
     )
     .addOption(

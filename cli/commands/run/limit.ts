@@ -4,7 +4,7 @@ import type { Limit, LimitQuestion } from '../../../experiments/questions/limit/
 import type { SingleRunStudy } from '../../../experiments/study/run-settings/single-run.ts'
 import type { ArrivalPattern } from '../../../models/framework/model/definition.ts'
 import type { Command } from '../../options/command.ts'
-import { fraction, positiveInteger, settingOf, type SettingOptions } from '../../options/options.ts'
+import { fraction, runCount, settingOf, type SettingOptions } from '../../options/options.ts'
 import { addSearchOptions, searching, type SearchOptions } from '../../options/search-options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 import { percent, toDigits } from '../../../models/framework/values/numbers.ts'
@@ -32,7 +32,7 @@ export function addLimit(program: Command): void {
     .option(
       '--replications <n>',
       'replications in the first round; more are added where the verdict is still open',
-      positiveInteger,
+      runCount,
     )
   addSearchOptions(command)
     .takes('warmUp', 'horizon', 'json', 'jobs', 'memory')

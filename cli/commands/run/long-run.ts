@@ -2,7 +2,7 @@ import { formatEstimate, formatLevel, unitIn } from '../../../analysis/format.ts
 import { declaredName } from '../../../analysis/levels.ts'
 import type { Command } from '../../options/command.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
-import { fraction, positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
+import { fraction, integerUpTo, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
 import { right, table } from '../../terminal/table.ts'
 import { exitCodes, note, print } from '../../terminal/terminal.ts'
 import { percent } from '../../../models/framework/values/numbers.ts'
@@ -25,7 +25,7 @@ export function addLongRun(program: Command): void {
       fraction,
       0.05,
     )
-    .option('--doublings <n>', 'maximum number of times the run length is doubled', positiveInteger, 6)
+    .option('--doublings <n>', 'maximum number of times the run length is doubled', integerUpTo(30), 6)
     .takes('eventList', 'memory')
     .examples([
       ['meanwhile long-run queueing/mmc', 'every metric within 5 %'],

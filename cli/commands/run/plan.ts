@@ -8,7 +8,7 @@ import { assignments } from '../../options/assignments.ts'
 import {
   noteOpenFactors,
   outputFile,
-  positiveInteger,
+  runCount,
   type SettingOptions,
   warnOfFailureKinds,
 } from '../../options/options.ts'
@@ -44,7 +44,7 @@ export function addPlan(program: Command): void {
     .option(
       '--replications <n>',
       "minimum number of replications for the answer; at least 10 are always run (default: the study's)",
-      positiveInteger,
+      runCount,
     )
     .option(
       '--out <file>',

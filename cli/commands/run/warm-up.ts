@@ -2,13 +2,7 @@ import { InvalidArgumentError } from 'commander'
 import { formatValue } from '../../../analysis/format.ts'
 import type { Command } from '../../options/command.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
-import {
-  outputFile,
-  positiveInteger,
-  settingOf,
-  type SettingOptions,
-  type ThreadOptions,
-} from '../../options/options.ts'
+import { outputFile, runCount, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
 import { right, table } from '../../terminal/table.ts'
 import { exitCodes, print } from '../../terminal/terminal.ts'
 import { percent } from '../../../models/framework/values/numbers.ts'
@@ -25,7 +19,7 @@ export function addWarmUp(program: Command): void {
     .argument('<model>', 'model name, such as queueing/mmc')
     .description('estimate the warm-up period to exclude from the statistics (MSER-5, and data for a Welch plot)')
     .takes('set', 'seed')
-    .option('--replications <n>', 'number of pilot runs to average', positiveInteger, 10)
+    .option('--replications <n>', 'number of pilot runs to average', runCount, 10)
     .takes('horizon')
     .option('--longest <share>', 'longest warm-up to consider, as a fraction of the run length (up to 0.5)', share, 0.2)
     .formerly('--at-most <share>')

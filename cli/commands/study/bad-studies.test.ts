@@ -17,7 +17,7 @@ const csv = (text: string) => ({ study: `${head}design: points.csv\n`, csv: text
 
 /** A bad study (from its third line on), and the beginning of what is said of it, from the line on. */
 const bad: readonly (readonly [study: string | { study: string; csv: string }, says: string])[] = [
-  ['fix: { servers: 0 }\n', '3:17: fix.servers is 0; expected an integer >= 1 (unit servers)'],
+  ['fix: { servers: 0 }\n', '3:17: fix.servers is 0; expected an integer >= 1 and <= 10000000 (unit servers)'],
   ['fix: { sever: 1 }\n', '3:8: model "queueing/mmc" has no parameter "sever". Did you mean "servers"?'],
   ['fix: { servers: [1, 2] }\n', '3:17: fix.servers is [1,2]; expected one value (several belong under "vary")'],
   [
@@ -43,7 +43,10 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
     '3:22: vary.arrivalRate needs either a "factor", such as 2, or a number of "points"',
   ],
   ['vary: { servers: { range: 1..5, stp: 1 } }\n', '3:33: unknown key "stp" in "vary.servers". Did you mean "step"?'],
-  ['vary: { servers: [1, two] }\n', '3:22: vary.servers[1] is "two"; expected an integer >= 1 (unit servers)'],
+  [
+    'vary: { servers: [1, two] }\n',
+    '3:22: vary.servers[1] is "two"; expected an integer >= 1 and <= 10000000 (unit servers)',
+  ],
   ['vary: { servers: [1, 2, 1] }\n', '3:25: vary.servers has the level 1 twice; keep one'],
   [
     'fix: { servers: 1 }\nvary: { servers: [1, 2] }\n',
@@ -112,14 +115,20 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
     `${two}skip: [{ server: 9 }]\n`,
     '4:10: "server" is not a factor of this study. Did you mean "servers"? Expected one of servers, arrivalRate',
   ],
-  [`${two}skip: [{ servers: nine }]\n`, '4:19: skip[0].servers is "nine"; expected an integer >= 1 (unit servers)'],
+  [
+    `${two}skip: [{ servers: nine }]\n`,
+    '4:19: skip[0].servers is "nine"; expected an integer >= 1 and <= 10000000 (unit servers)',
+  ],
   [
     `${two}design: fulll\n`,
     '4:9: design is "fulll"; expected one of full, one-at-a-time, 2k, 2k-p(P), lhs(POINTS), sobol(POINTS), morris(TRAJECTORIES), or the path of a CSV file (points.csv). Did you mean "full"?',
   ],
   [`${two}design: lhs\n`, '4:9: design is "lhs"; expected a number of points, such as lhs(64)'],
-  [`${two}design: lhs(0)\n`, '4:9: design is "lhs(0)"; expected a number of points, an integer >= 2'],
-  [`${two}design: lhs(ten)\n`, '4:9: design is "lhs(ten)"; expected a number of points, an integer >= 2'],
+  [`${two}design: lhs(0)\n`, '4:9: design is "lhs(0)"; expected a number of points, an integer >= 2 and <= 2000000'],
+  [
+    `${two}design: lhs(ten)\n`,
+    '4:9: design is "lhs(ten)"; expected a number of points, an integer >= 2 and <= 2000000',
+  ],
   [
     `${two}design: { kind: sobl, points: 8 }\n`,
     '4:17: design.kind is "sobl"; expected one of full, one-at-a-time, 2k, 2k-p, lhs, sobol, morris, file. Did you mean "sobol"?',
@@ -160,14 +169,17 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
     csv('servers,arivalRate\n1,2\n'),
     '1:9: model "queueing/mmc" has no parameter "arivalRate". Did you mean "arrivalRate"?',
   ],
-  [csv('servers,arrivalRate\n1,2\n0,2\n'), '3:1: servers is "0"; expected an integer >= 1 (unit servers)'],
+  [
+    csv('servers,arrivalRate\n1,2\n0,2\n'),
+    '3:1: servers is "0"; expected an integer >= 1 and <= 10000000 (unit servers)',
+  ],
   [csv('servers,arrivalRate\n1,2\n1\n'), '3:1: the row has 1 cells; expected 2, one for each name in row 1'],
   [csv('servers,arrivalRate\n1,2\n1,2\n'), '3:1: the point duplicates row 2; keep one'],
   [csv('servers,servers\n1,2\n'), '1:9: the column "servers" appears twice; keep one'],
   [csv(''), '1:1: the file is empty; expected a row of parameter names, then a row for each point'],
   [csv('servers\n'), '1:1: the file has no points; expected one row per point below the header'],
   [csv('servers\n"1\n'), '2:1: this is not valid CSV: quote not closed: the parsing is finished with an opening quote'],
-  ['run: { replications: 0 }\n', '3:22: run.replications is 0; expected an integer >= 1'],
+  ['run: { replications: 0 }\n', '3:22: run.replications is 0; expected an integer >= 1 and <= 2000000'],
   [
     'run: { replications: { min: 5, max: 4, until: { meanWait: 5% } } }\n',
     '3:37: run.replications.max is 4; expected at least min, 5',

@@ -190,7 +190,7 @@ describe('simulateCode', () => {
     [{ expect: 'clients.success' }, /neither true nor false/],
     [{ from: '.' }, /no file ".\/app.ts" in .*from: import.meta.url/],
     [{ system: 'shop.yaml', horizon: 'soon' }, /^simulateCode: horizon is "soon"/],
-    [{ seeds: 0 }, /seeds is 0; expected an integer >= 1/],
+    [{ seeds: 0 }, /seeds = 0: expected an integer >= 1/],
     [
       { system: { clients: { part: 'open-clients', rate: 1, calls: 'db' }, db: { part: 'station', work: 1 } } },
       /has no code/,

@@ -24,6 +24,7 @@ import { RunProcess } from './run-process.ts'
 import { studyOfTest } from './test-study.ts'
 import type { Interest } from './requests.ts'
 import { needsOneValue } from '../../../models/framework/metrics/levels.ts'
+import { checkCount, countLimits } from '../../../models/framework/values/limits.ts'
 
 const options: OptionNames<CodeTest> = {
   system: true,
@@ -81,15 +82,15 @@ export async function runSeeds(test: CodeTest): Promise<CodeRun[]> {
 }
 
 function seedsOf({ seed, seeds = 1 }: CodeTest): { first: number; count: number } {
-  const check = (name: string, given: unknown, value: unknown, least: number): number => {
-    if (Number.isSafeInteger(value) && (value as number) >= least) return value as number
-    throw new RangeError(`simulateCode: ${name} is ${JSON.stringify(given)}; expected an integer >= ${least}.`)
+  const check = (name: string, given: unknown, value: unknown): number => {
+    if (Number.isSafeInteger(value) && (value as number) >= 0) return value as number
+    throw new RangeError(`simulateCode: ${name} is ${JSON.stringify(given)}; expected an integer >= 0.`)
   }
-  check('seeds', seeds, seeds, 1)
-  if (seed !== undefined) return { first: check('seed', seed, seed, 0), count: 1 }
+  checkCount('simulateCode: seeds', seeds, countLimits.runs)
+  if (seed !== undefined) return { first: check('seed', seed, seed), count: 1 }
   const variable = process.env['MEANWHILE_SEED']?.trim() ?? ''
   if (variable === '') return { first: 1, count: seeds }
-  return { first: check('MEANWHILE_SEED', variable, Number(variable), 0), count: 1 }
+  return { first: check('MEANWHILE_SEED', variable, Number(variable)), count: 1 }
 }
 
 const factorsAt = ({ description }: Study, { parameters }: DesignPoint): CodeRun['point'] =>

@@ -16,7 +16,7 @@ import { applicableTheory, type RunRecord, type RunWindow } from '../../../analy
 import { confidenceOfEach, type Reduction, reductionAt } from '../../../analysis/reduction.ts'
 import { unsettledBacklogs } from '../../../analysis/settling.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
-import { type DesignPoint, planSettings, pointsOf, type RunSpec, specOf } from '../../study/design/plan.ts'
+import { countRuns, type DesignPoint, planSettings, pointsOf, type RunSpec, specOf } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import type { PlannedStudy, Study } from '../../study/study.ts'
 import { chooseWarmUp, type WarmUpChoice } from './choose-warm-up.ts'
@@ -239,6 +239,7 @@ export function samplerOf(
   clock: () => number = () => performance.now(),
 ): StudySampler {
   const { description, rules, points, allocation, allocate } = study
+  countRuns(description, points)
   const { metrics, pairs, control } = description
   const hasTargets = Object.keys(rules.replications.until).length > 0
   const planned = pointsOf(study)

@@ -17,6 +17,7 @@ import type { FurtherPercentile } from '../../../models/framework/metrics/percen
 import { filesOfRun } from '../../../models/framework/parameters/programs.ts'
 import type { ComputedMetric } from '../metrics/derived-metrics.ts'
 import { pointId, runId } from './run-id.ts'
+import { countLimits } from '../../../models/framework/values/limits.ts'
 
 /** What a run is asked to be, which its record says again. */
 type SpecKey =
@@ -123,17 +124,16 @@ export interface Plan {
   readonly specs: readonly RunSpec[]
 }
 
-/** More runs than this are not planned at once: their records would not fit into memory. */
-export const largestPlan = 2_000_000
-
 /**
  * The number of runs of a plan.
  * @throws when they are too many
  */
-export function countRuns({ replications }: PlanSettings, points: readonly unknown[]): number {
+export function countRuns({ replications }: Pick<PlanSettings, 'replications'>, points: readonly unknown[]): number {
   const runs = points.length * replications
-  if (runs <= largestPlan) return runs
-  throw new Error(`The plan has ${runs} runs; expected at most ${largestPlan}. Split the study.`)
+  if (runs <= countLimits.runs) return runs
+  throw new Error(
+    `The plan has ${runs} runs; expected at most ${countLimits.runs}. Use fewer replications, or split the study.`,
+  )
 }
 
 /** The design points of a study, each with its id. */

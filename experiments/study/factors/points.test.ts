@@ -259,7 +259,7 @@ describe('a study as a module', () => {
     const file = join(folder, 'wrong.mjs')
     writeFileSync(file, "export default {\n  model: 'queueing/mmc',\n  title: 'Load',\n  fix: { servers: 2.5 },\n}\n")
     await expect(loadStudy(file)).rejects.toThrow(
-      `${file}:4:10: fix.servers is 2.5; expected an integer >= 1 (unit servers)`,
+      `${file}:4:10: fix.servers is 2.5; expected an integer >= 1 and <= 10000000 (unit servers)`,
     )
   })
 

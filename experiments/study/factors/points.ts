@@ -32,7 +32,7 @@ import { explaining, readEach, StudyError } from '../text/study-error.ts'
 import type { StudyPath } from '../text/text.ts'
 import { unusedKeys } from './unused-keys.ts'
 import { noFactor, noParameter, parameterAt, readValues, tellOfZeros } from './values.ts'
-import { largestPlan } from '../design/plan.ts'
+import { countLimits } from '../../../models/framework/values/limits.ts'
 
 /** The design points of a study and how they came about. */
 export interface StudyPoints {
@@ -320,9 +320,9 @@ function readCsvPoints(text: string, shown: string, model: Model, content: Study
       ({ found, expected }) =>
         fail(line, i, `${factors[i]} is ${showGiven(cell)}${found ? ` (${found})` : ''}; expected ${expected}`),
     )
-  if (rows.length > largestPlan + 1) {
-    const count = `the file has ${rows.length - 1} points; expected at most ${largestPlan}`
-    throw fail(rows[largestPlan + 1]!.line, 0, `${count}. Split the study`)
+  if (rows.length > countLimits.runs + 1) {
+    const count = `the file has ${rows.length - 1} points; expected at most ${countLimits.runs}`
+    throw fail(rows[countLimits.runs + 1]!.line, 0, `${count}. Split the study`)
   }
   if (rows.length === 1) throw fail(head.line, 0, 'the file has no points; expected one row per point below the header')
   const seen = new Map<string, number>()

@@ -12,11 +12,11 @@ import {
   type Generator,
   type TwoLevelDesign,
 } from '../design/two-level.ts'
-import { largestPlan } from '../design/plan.ts'
 import type { Assignment } from './design.ts'
 import type { Place } from '../text/place.ts'
 import type { DesignContent } from '../schema/schema.ts'
 import { noFactor } from './values.ts'
+import { countLimits } from '../../../models/framework/values/limits.ts'
 
 /** The rows of a design as levels of the factors, in the order in which they are to be run. */
 export interface DesignRows {
@@ -80,8 +80,8 @@ function rowOf(axes: readonly Axis[], levelOf: (factor: DesignFactor, axis: numb
 /** Every combination, the last axis varying fastest. */
 function fullRows(vary: Place, axes: readonly Axis[]): Assignment[] {
   const count = axes.reduce((product, [first]) => product * first!.levels.length, 1)
-  const expected = `expected at most ${largestPlan}. Use fewer levels or split the study`
-  if (count > largestPlan) throw vary.keyError(`the factors have ${count} combinations; ${expected}`)
+  const expected = `expected at most ${countLimits.runs}. Use fewer levels or split the study`
+  if (count > countLimits.runs) throw vary.keyError(`the factors have ${count} combinations; ${expected}`)
   return fullFactorial(axes.map((axis) => axis[0]!.levels.map((_, i) => rowOf([axis], ({ levels }) => levels[i]!))))
 }
 
@@ -157,5 +157,6 @@ function generatorsOf(design: Place, { p, generators }: Of<'2k-p'>, names: reado
 }
 
 function limited(design: Place, count: number): void {
-  if (count > largestPlan) throw design.error(`the design has ${count} points; expected at most ${largestPlan}`)
+  if (count > countLimits.runs)
+    throw design.error(`the design has ${count} points; expected at most ${countLimits.runs}`)
 }

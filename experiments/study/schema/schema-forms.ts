@@ -17,4 +17,5 @@ export const listOf = <S extends Schema>(error: string, item: S) => z.array(item
 export const either = <const S extends readonly Schema[]>(error: string, ...forms: S) => z.union(forms, { error })
 /** A number, or a text with a unit. */
 export const quantity = (error: string) => either(error, z.string(), z.number())
-export const integer = (error: string, least = 1) => z.int({ error }).min(least, { error })
+export const integer = (error: string, least = 1, most = Number.MAX_SAFE_INTEGER) =>
+  z.int({ error }).min(least, { error }).max(most, { error })

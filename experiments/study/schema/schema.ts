@@ -29,6 +29,7 @@ import { either, integer, keys, listOf, mapOf, optional, quantity } from './sche
 import { choicesAmong, describedParameters, explained, type JsonSchema, schemaOfModels } from './schema-of-models.ts'
 import { schemaOfSystem } from './schema-of-system.ts'
 import { variantKeys } from '../variants/overlay.ts'
+import { countLimits, countUpTo } from '../../../models/framework/values/limits.ts'
 
 const settings = mapOf(
   'a map from parameters to values, such as { retry.attempts: 3 }',
@@ -86,7 +87,8 @@ function keysOfLesson(inner: string | number | undefined): string[] {
 /** In simulated or wall-clock time; a bare number is in seconds. */
 const duration = quantity('a duration, such as 10ms or 2h')
 const share = quantity('a fraction, such as 2%')
-const count = integer('an integer >= 1')
+const count = integer(countUpTo(countLimits.runs), 1, countLimits.runs)
+const intervals = integer(countUpTo(countLimits.intervals), 1, countLimits.intervals)
 const fraction = { error: 'a number between 0 and 1, such as 0.95' }
 const confidence = z.number(fraction).gt(0, fraction).lt(1, fraction)
 const seed = 'some text or a number'
@@ -124,7 +126,7 @@ const limits = keys('a map with time, memory, such as { time: 60s, memory: 1GiB 
 })
 
 const series = keys('a map with intervals, replications, such as { intervals: 60, replications: 5 }', {
-  intervals: count.describe('Number of equal time intervals in which the metrics are sampled.'),
+  intervals: intervals.describe('Number of equal time intervals in which the metrics are sampled.'),
   replications: optional('Number of replications per design point recorded as time series (default: 5).', count),
 })
 
@@ -147,7 +149,7 @@ export const run = keys('a map with horizon, replications, ...', {
   ),
   replications: optional(
     'Number of independent runs per design point, or a rule that adds runs until a target precision is met.',
-    either('an integer >= 1', count, replications),
+    either(countUpTo(countLimits.runs), count, replications),
   ),
   seed: optional('Random seed; the same seed gives the same results.', either(seed, text(seed), z.number())),
   confidence: optional('Confidence level of the intervals (default: 0.95).', confidence),
@@ -186,7 +188,8 @@ const mix = z
       .join(', '),
   )
 
-const countOf = (what: string, least: number) => integer(`${what}, an integer >= ${least}`, least)
+const countOf = (what: string, least: number) =>
+  integer(`${what}, an integer >= ${least} and <= ${countLimits.runs}`, least, countLimits.runs)
 const levels = (expected: string) => mapOf(expected, scalar('a level'))
 const product = text('a product of factors, such as servers*load')
 

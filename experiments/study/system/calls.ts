@@ -8,6 +8,7 @@ import { limits } from '../../../models/framework/systems/parts/check-calls.ts'
 import { sizeOfCall } from '../../../models/framework/systems/parts/part-fields.ts'
 import { readCount, readSwitch, wrong } from './part-values.ts'
 import { choices, isMap, type Place, showGiven } from '../text/place.ts'
+import { countLimits } from '../../../models/framework/values/limits.ts'
 
 type Given = Readonly<Record<string, unknown>>
 
@@ -86,7 +87,7 @@ export function readName(place: Place, system: Given, value = place.value): stri
 
 function readTimes(place: Place): number | string {
   const { value } = place
-  if (typeof value !== 'string' || !value.includes('(')) return readCount(place)
+  if (typeof value !== 'string' || !value.includes('(')) return readCount(place, countLimits.calls)
   const expected = `a distribution with a mean above 0 and up to ${limits.repeats}, such as poisson(5)`
   const law = place.checked(() => readOrRefuse(value, expected, () => countLaw(value)))
   if (law.mean > 0 && law.mean <= limits.repeats) return law.toString()

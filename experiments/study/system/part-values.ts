@@ -1,5 +1,6 @@
 import { isCodeKind } from '../../../models/framework/model/description.ts'
 import { isMap, type Place, showGiven } from '../text/place.ts'
+import { countUpTo, isCount } from '../../../models/framework/values/limits.ts'
 
 /**
  * Reads each entry of a map in a system.
@@ -28,11 +29,11 @@ export function placeInSystem(system: unknown, parameter: string): string[] | un
   return rest.length === 0 || keys === undefined ? undefined : ['system', ...keys]
 }
 
-/** Reads a whole number from 1 on. */
-export function readCount(place: Place): number {
+/** Reads a whole number from 1 to `most`. */
+export function readCount(place: Place, most: number): number {
   const count = typeof place.value === 'string' ? Number(place.value) : place.value
-  if (typeof count === 'number' && Number.isSafeInteger(count) && count >= 1) return count
-  throw wrong(place, 'an integer >= 1')
+  if (isCount(count, most)) return count
+  throw wrong(place, countUpTo(most))
 }
 
 /** Reads true or false. */

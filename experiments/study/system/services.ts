@@ -7,6 +7,7 @@ import { zoneParameters } from '../../../models/framework/systems/parts/zones.ts
 import { readCalls, readName } from './calls.ts'
 import { readCount, readMap, readSwitch, wrong } from './part-values.ts'
 import { choices, type Place } from '../text/place.ts'
+import { countLimits } from '../../../models/framework/values/limits.ts'
 
 type Given = Readonly<Record<string, unknown>>
 
@@ -46,7 +47,7 @@ export function readNested(place: Place, kind: PartKind, system: Given): Given {
     )
   return readMap(place, 'the connections to each part, such as { redis: 10 }', (at) => {
     readName(at, system, at.key)
-    return at.value === 'unlimited' ? at.value : readCount(at)
+    return at.value === 'unlimited' ? at.value : readCount(at, Number.MAX_SAFE_INTEGER)
   })
 }
 
@@ -121,7 +122,7 @@ export function readDefaults(place: Place, service: PartKind | undefined, zones:
       throw kind.keyError(`"defaults" has no "${kind.key}"; expected a map such as { service: { copies: 3 } }`)
     if (service === undefined) throw kind.keyError('the system has no service; remove "defaults"')
     return readMap(kind, 'a map such as { copies: 3, cpu: 200m }', (at) => {
-      if (at.key === 'copies') return readCount(at)
+      if (at.key === 'copies') return readCount(at, countLimits.copies)
       if (at.key === 'zone') return readZone(at, zones)
       if (at.key === 'client') return readNested(at, service, {})
       return readParameter(at, parametersUnder('', service.parameters), '"defaults.service"', [

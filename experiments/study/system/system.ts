@@ -32,6 +32,7 @@ import { keyAdvice, knownElsewhere } from '../schema/unknown-key.ts'
 import { rangeEnds } from '../factors/factors.ts'
 import { caught, ValueProblem } from '../../../models/framework/values/value-problem.ts'
 import { policyFileOf } from '../../../models/framework/model/policy/policy.ts'
+import { countLimits } from '../../../models/framework/values/limits.ts'
 
 type Given = Readonly<Record<string, unknown>>
 type Kinds = ReadonlyMap<string, PartKind>
@@ -190,7 +191,7 @@ function readPart(place: Place, system: Given, kinds: Kinds, zones: System['zone
 function readCopies(place: Place): PartOf['copies'] {
   if (place.value === 'per-caller') return place.value
   if (typeof place.value === 'string' && /^per/i.test(place.value)) throw wrong(place, 'a number, or per-caller')
-  return readCount(place)
+  return readCount(place, countLimits.copies)
 }
 
 /** Reads a parameter of a part. Several values that it would take one at a time are meant as a factor. */

@@ -7,8 +7,13 @@ export const mixParameters = {
     ['threshold', 'timed', 'pool', 'stop-and-go'],
     'When the mix releases messages: on a full batch (threshold), periodically (timed), on a full batch while retaining some (pool), or each after its own random delay (stop-and-go).',
   ),
-  batch: count(100, 'messages', 'Number of messages that a threshold or pool mix releases together, b.'),
-  pool: count(20, 'messages', 'Number of messages that a pool mix retains at each flush, N.', { min: 0 }),
+  batch: count(100, 'messages', 'Number of messages that a threshold or pool mix releases together, b.', {
+    max: 1_000_000,
+  }),
+  pool: count(20, 'messages', 'Number of messages that a pool mix retains at each flush, N.', {
+    min: 0,
+    max: 1_000_000,
+  }),
   period: duration('10s', 'Time between flushes of a timed mix.', { above: 0 }),
   meanDelay: duration('10s', 'Mean of the exponential delay per message in a stop-and-go mix, d.', { above: 0 }),
 }

@@ -8,7 +8,9 @@ export const parameters = {
     ['restart', 'resume', 'checkpoint'],
     "How a job continues after the workstation's owner interrupts it.",
   ),
-  checkpoints: count(4, 'checkpoints', 'Number of checkpoints per job, k; the last is at the end of the job.'),
+  checkpoints: count(4, 'checkpoints', 'Number of checkpoints per job, k; the last is at the end of the job.', {
+    max: 1_000_000,
+  }),
   checkpointTime: duration(72, 'Time to write one checkpoint.'),
 }
 

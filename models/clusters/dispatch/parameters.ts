@@ -22,7 +22,9 @@ export const parameters = {
   rate: rate(8, 'Total arrival rate of requests (Poisson process).'),
   work: times('exponential(1s)', 'Service time of a request, mean 1/mu.'),
   loadPeriod: duration(0, 'Interval between load reports from each server; 0: the dispatcher is always up to date.'),
-  files: count(0, 'files', 'Number of distinct files; each request reads one. 0: requests read no files.'),
+  files: count(0, 'files', 'Number of distinct files; each request reads one. 0: requests read no files.', {
+    max: 100_000_000,
+  }),
   skew: amount(0.8, '1', 'Zipf exponent of file popularity; 0: all files are equally popular.'),
   cacheSize: count(100, 'files', 'Number of files that fit in the LRU cache of each server.', { min: 0 }),
   disk: times('28ms', 'Time to read a file from the single disk of a server after a cache miss.'),

@@ -22,6 +22,7 @@ export const parameters = {
     10,
     'queries',
     'Number of queries in the system at which admission control starts. If admission = cheap-first, cheap and expensive queries are counted separately.',
+    { max: 1_000_000 },
   ),
   patience: duration('unlimited', 'Deadline of a query; a late one is served but counts as unanswered.', { above: 0 }),
   upgrade: choice(

@@ -1,10 +1,10 @@
 import { boolean, choice, count, type Resolved, times } from '../../framework/model/definition.ts'
 
 const work = (time: string, whose: string) => times(time, `CPU time that the ${whose} needs to handle one call.`)
-const cores = (where: string) => count(1, 'cores', `Number of cores of the ${where}.`)
+const cores = (where: string) => count(1, 'cores', `Number of cores of the ${where}.`, { max: 1_000_000 })
 const threads = (where: string) =>
   count('unlimited', 'threads', `Thread pool size of the ${where}; further calls wait for a thread.`)
-const calls = (text: string) => count(1, 'calls', text, { min: 0 })
+const calls = (text: string) => count(1, 'calls', text, { min: 0, max: 1_000_000 })
 
 export const parameters = {
   tiers: count(
@@ -13,7 +13,7 @@ export const parameters = {
     'Number of machines for the web, application and database tiers. With 2, the web and application tiers share a machine.',
     { max: 3 },
   ),
-  clients: count(10, 'clients', 'Number of closed-loop clients, N.'),
+  clients: count(10, 'clients', 'Number of closed-loop clients, N.', { max: 10_000_000 }),
   think: times('0s', 'Think time of a client between a response and its next request, Z.'),
   holds: boolean({ default: true, doc: 'Whether a thread blocks while the next tier handles its call.' }),
   discipline: choice(['processor-sharing', 'fifo'], 'Whether concurrent calls share the cores or queue for them.'),

@@ -12,17 +12,22 @@ import {
 
 export const parameters = {
   rate: rate('100/s', 'Arrival rate of calls (Poisson), lambda.'),
-  threads: count(1, 'threads', 'Number of server threads; each handles one call at a time.'),
+  threads: count(1, 'threads', 'Number of server threads; each handles one call at a time.', { max: 1_000_000 }),
   work: times('1ms', 'Service time of a call in the component, excluding interceptors, D.'),
-  interceptors: count(3, 'interceptors', 'Number of request-level interceptors around the component, k.', { min: 0 }),
+  interceptors: count(3, 'interceptors', 'Number of request-level interceptors around the component, k.', {
+    min: 0,
+    max: 1_000_000,
+  }),
   cost: duration('50us', 'Time that each request-level interceptor takes per call, c.'),
-  messageInterceptors: count(0, 'interceptors', 'Number of interceptors that process each message of a call.'),
+  messageInterceptors: count(0, 'interceptors', 'Number of interceptors that process each message of a call.', {
+    max: 1_000_000,
+  }),
   messageCost: duration('50us', 'Time that each message-level interceptor takes per message.'),
   size: amount('15kB', 'B', 'Size of a request message.'),
   compression: share(1, 'Compressed size of a request as a fraction of its original size; 1: no compression.', {
     above: 0,
   }),
-  messages: count(10, 'messages', 'Number of messages that a call is split into, m.'),
+  messages: count(10, 'messages', 'Number of messages that a call is split into, m.', { max: 1_000_000 }),
   bandwidth: bandwidth('unlimited', 'Bandwidth between callers and server, shared by all calls.'),
   latency: duration(0, 'One-way network delay.'),
   swapEvery: duration('unlimited', 'Time from the end of one hot swap of the component to the next.', { above: 0 }),

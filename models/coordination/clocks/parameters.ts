@@ -12,7 +12,9 @@ export const parameters = {
   }),
   offset: duration(0, 'Maximum initial clock offset; offsets are spread evenly from minus to plus this value.'),
   resync: duration('1min', 'Interval between clock synchronisation rounds, R.', { above: 0 }),
-  samples: count(1, 'exchanges', 'Number of time queries per round; the one with the shortest round trip is used.'),
+  samples: count(1, 'exchanges', 'Number of time queries per round; the one with the shortest round trip is used.', {
+    max: 1_000_000,
+  }),
   requestDelay: times(
     'exponential(10ms)',
     'Network delay of a time request, d1, in addition to `minDelay`. If algorithm = average, it applies to messages sent to a machine with a lower index.',

@@ -21,7 +21,9 @@ const parameters = {
     'Whether a transaction takes the exclusive lock on an object that it will update as soon as it reads the object, or only when it writes it. Used only if control = locking.',
   ),
   restartDelay: duration(0, 'Delay before an aborted transaction restarts.'),
-  terminals: count(200, 'terminals', 'Number of terminals: closed-loop clients with one transaction at a time.'),
+  terminals: count(200, 'terminals', 'Number of terminals: closed-loop clients with one transaction at a time.', {
+    max: 1_000_000,
+  }),
   think: times('exponential(1s)', 'Think time of a terminal between a response and its next transaction.'),
   multiprogramming: count('unlimited', 'transactions', 'Maximum number of concurrent transactions; the others wait.'),
   objects: count(1000, 'objects', 'Number of objects in the database.', { max: 1_000_000 }),
@@ -30,7 +32,10 @@ const parameters = {
   writes: share(0.25, 'Fraction of the objects read that a transaction also writes.'),
   cpu: times('15ms', 'CPU time per object read, and per object written.'),
   disk: times('35ms', 'Disk time per object read, and per object written.'),
-  units: count(1, 'units', 'Number of hardware units, each with one CPU and two disks.', { unlimited: true }),
+  units: count(1, 'units', 'Number of hardware units, each with one CPU and two disks.', {
+    unlimited: true,
+    max: 1_000_000,
+  }),
 }
 
 type Settings = Resolved<typeof parameters>

@@ -17,7 +17,7 @@ export const parameters = {
   conversion: duration(0, 'Access transparency: time to marshal a request, and again to unmarshal its response.'),
   lookup: duration(0, 'Location transparency: time to look up the replicas in a directory, for each attempt.'),
   directory: share(1, 'Location transparency: fraction of directory look-ups that succeed.'),
-  attempts: count(1, 'attempts', 'Failure transparency: maximum number of attempts per request.'),
+  attempts: count(1, 'attempts', 'Failure transparency: maximum number of attempts per request.', { max: 1_000_000 }),
   pause: duration('1s', 'Failure transparency: delay before a failed request is retried.'),
 }
 

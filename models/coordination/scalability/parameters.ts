@@ -31,7 +31,9 @@ export const parameters = {
     { isShare: false },
   ),
   medium: choice(['bus', 'switched'], 'Shared interconnect: a single bus, or a switch with parallel `paths`.'),
-  paths: count(16, 'paths', 'If medium = switched, the number of processors that can use the switch at once.'),
+  paths: count(16, 'paths', 'If medium = switched, the number of processors that can use the switch at once.', {
+    max: 1_000_000,
+  }),
   pace: choice(['together', 'apart'], 'Whether processors wait at a barrier after each job or run independently.'),
   times: choice(
     ['exponential', 'constant'],

@@ -3,6 +3,7 @@ import type { Model } from './declaration.ts'
 import type { PlainValue } from '../parameters/parameter.ts'
 import type { FurtherPercentile } from '../metrics/percentiles.ts'
 import { windowProblem } from '../run-length/run-length.ts'
+import { countLimits, countUpTo, isCount } from '../values/limits.ts'
 
 /** All that determines one run, as plain data: equal runs give equal bytes on every machine. */
 export interface Run {
@@ -59,8 +60,8 @@ export function checkRun({ name }: Model, { seed, replication, twinOf = 0, warmU
     throw new RangeError(`Model "${name}": twinOf is ${twinOf}; expected a replication, an integer >= 0.`)
   }
   if (intervals === undefined) return
-  if (!(Number.isSafeInteger(intervals) && intervals >= 1)) {
-    throw new RangeError(`Model "${name}": intervals are ${intervals}; expected an integer >= 1.`)
+  if (!isCount(intervals, countLimits.intervals)) {
+    throw new RangeError(`Model "${name}": intervals are ${intervals}; expected ${countUpTo(countLimits.intervals)}.`)
   }
   if (horizon === Infinity) throw new RangeError(`Model "${name}": a series needs a finite horizon to divide.`)
 }

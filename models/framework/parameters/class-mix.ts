@@ -1,3 +1,4 @@
+import { mostLevels } from '../../../engine/index.ts'
 import { sharesOf } from './mix.ts'
 import { define, type Parameter } from './parameter.ts'
 import { percentText } from '../values/numbers.ts'
@@ -19,6 +20,9 @@ function readMix(input: unknown): ClassShare[] {
     throw new ValueProblem(input, expects, found)
   }
   const entries = entriesOf(input)
+  // Each class is a level of the metrics by class.
+  if (entries.length > mostLevels)
+    refuse(`has ${entries.length} classes, and at most ${mostLevels} classes are possible`)
   for (const [name = '', , more] of entries)
     if (!/^[a-z][a-zA-Z0-9]*$/.test(name) || name === NONE || more !== undefined)
       refuse(`has "${name}", and a name is letters and digits that begin in lower case`)

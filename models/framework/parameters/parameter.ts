@@ -228,7 +228,8 @@ function numeric(
       typeof input === 'string' ? expecting(input, expects, () => parseQuantity(input, options.unit)) : input
     // Adding 0 turns -0 into 0, which would print alike and compare unlike.
     if (typeof value === 'number' && accepts(value)) return value + 0
-    throw new ValueProblem(input, expects)
+    const isInexact = kind === 'integer' && options.max === undefined && Number(value) > Number.MAX_SAFE_INTEGER
+    throw new ValueProblem(input, expects, isInexact ? `exceeds the limit of ${Number.MAX_SAFE_INTEGER}` : undefined)
   }
   const resolve = (value: PlainValue): number => (value === UNLIMITED ? Infinity : (value as number))
   const format = (value: PlainValue): string =>

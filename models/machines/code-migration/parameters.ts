@@ -59,7 +59,10 @@ export const parameters = {
   work: duration('60s', 'Total CPU time of the program on the source machine.'),
   done: share(0.25, 'Fraction of the program already executed at the time of migration.'),
   speedup: amount(4, '1', 'Speed of the target machine relative to the source machine.', { above: 0 }),
-  accesses: count(1000, 'accesses', 'Number of resource accesses of the whole program, evenly spaced.', { min: 0 }),
+  accesses: count(1000, 'accesses', 'Number of resource accesses of the whole program, evenly spaced.', {
+    min: 0,
+    max: 100_000_000,
+  }),
   access: times('exponential(0.1ms)', "Time of one local access to the program's resource."),
 }
 

@@ -14,7 +14,7 @@ export const parameters = {
     'processes',
     'Queue length threshold, T: a new process that finds at least T processes probes for a machine with fewer.',
   ),
-  probes: count(3, 'machines', 'Maximum number of random machines probed for a move, L.', { min: 0 }),
+  probes: count(3, 'machines', 'Maximum number of random machines probed for a move, L.', { min: 0, max: 1_000_000 }),
   age: duration(
     '1s',
     'CPU time after which a running process is first considered for migration, and again each time its age doubles.',

@@ -5,7 +5,7 @@ export const parameters = {
     min: 0,
     unlimited: true,
   }),
-  batch: count(1, 'messages', 'Number of messages per produce request, k.'),
+  batch: count(1, 'messages', 'Number of messages per produce request, k.', { max: 1_000_000 }),
   perRequest: duration('17.9us', 'Fixed time that the producer spends on each request, a.'),
   perMessage: duration('2.14us', 'Time that the producer spends on each message of a batch, b.', { above: 0 }),
   partitions: count(12, 'partitions', 'Number of log partitions, which are written in turn.', { max: 100_000 }),

@@ -29,14 +29,14 @@ export const parameters = {
   messageRate: rate('2/h', 'Rate at which the sender composes messages (Poisson process) while active, lambda.'),
   timeToLive: duration('unlimited', 'Age at which an undelivered message is discarded.', { above: 0 }),
   messageSize: bytes('4.7kB', 'Size of a message.'),
-  nodes: count(1, 'nodes', 'Number of nodes in the mail server cluster.'),
+  nodes: count(1, 'nodes', 'Number of nodes in the mail server cluster.', { max: 1_000_000 }),
   nodeRate: rate('105/s', 'Number of messages that one mail server node can store per second.'),
   bandwidth: bandwidth('1Gbps', "Bandwidth of the mail cluster's internal network."),
   crossings: count(
     4,
     'crossings',
     'Number of times that a message is sent over the internal network of the mail server cluster before it is stored, for example from the node that accepts it to the node with the mailbox.',
-    { min: 0 },
+    { min: 0, max: 1_000_000 },
   ),
 }
 

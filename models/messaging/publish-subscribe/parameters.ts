@@ -5,7 +5,7 @@ export const parameters = {
     ['event-service', 'broadcast', 'polling'],
     'How events are disseminated: pushed to subscribers, broadcast to all nodes, or polled by subscribers.',
   ),
-  nodes: count(100, 'nodes', 'Number of nodes that a broadcast reaches, N.'),
+  nodes: count(100, 'nodes', 'Number of nodes that a broadcast reaches, N.', { max: 10_000_000 }),
   subscribers: count(10, 'nodes', 'Number of nodes that subscribe to the events, m.'),
   eventRate: rate('1/s', 'Rate of published events (Poisson process), lambda.'),
   pollInterval: duration('10s', 'Interval between the polls of a subscriber, tau.', { above: 0 }),

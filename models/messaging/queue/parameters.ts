@@ -6,7 +6,7 @@ export const parameters = {
     doc: 'Delivery guarantee: the queue drops a message on delivery (at-most-once) or on acknowledgement (at-least-once); exactly-once adds deduplication by the consumers.',
   }),
   rate: rate(800, 'Arrival rate of messages (Poisson process), lambda.'),
-  consumers: count(10, 'consumers', 'Number of consumers; each handles one message at a time.'),
+  consumers: count(10, 'consumers', 'Number of consumers; each handles one message at a time.', { max: 1_000_000 }),
   processing: times('exponential(10ms)', 'Time for a consumer to process a message; crashes occur at its end.'),
   loss: share(0.1, 'Fraction of deliveries that are lost before reaching a consumer, p.', { below: 1 }),
   ackLoss: share(0.1, 'Fraction of acknowledgements (deletes) that are lost, q.', { below: 1 }),

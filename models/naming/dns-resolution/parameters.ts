@@ -16,8 +16,10 @@ export const parameters = {
   ),
   names: count(100_000, 'names', 'Number of distinct domain names.', { max: 10_000_000 }),
   exponent: amount(0.91, '1', 'Exponent of the Zipf distribution of name popularity.'),
-  zones: count(10_000, 'zones', 'Number of DNS zones that the names are spread over; surplus zones stay empty.'),
-  topLevels: count(100, 'domains', 'Number of top-level domains that the zones are spread over.'),
+  zones: count(10_000, 'zones', 'Number of DNS zones that the names are spread over; surplus zones stay empty.', {
+    max: 10_000_000,
+  }),
+  topLevels: count(100, 'domains', 'Number of top-level domains that the zones are spread over.', { max: 1_000_000 }),
   resolvers: count(1, 'resolvers', 'Number of resolvers, each with its own cache.', { max: 10_000 }),
   requestRate: rate(0.1, 'Poisson rate of client lookups per resolver.'),
   mistyped: share(0, 'Fraction of lookups for non-existent names, which the root rejects (NXDOMAIN).'),

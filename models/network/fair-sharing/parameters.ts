@@ -20,8 +20,12 @@ export const parameters = {
     { max: 1000 },
   ),
   flowRate: rate(70, 'Arrival rate of flows when load = arrivals, lambda.'),
-  flows: count(1, 'flows', 'Number of flows per route if all start together (per one-link route in a chain).'),
-  longFlows: count(1, 'flows', 'Number of flows that cross every link of a chain, if all flows start together.'),
+  flows: count(1, 'flows', 'Number of flows per route if all start together (per one-link route in a chain).', {
+    max: 1_000_000,
+  }),
+  longFlows: count(1, 'flows', 'Number of flows that cross every link of a chain, if all flows start together.', {
+    max: 1_000_000,
+  }),
   size: law({ default: 'exponential(125kB)', unit: 'B', doc: 'Size of a flow.' }),
   rateLimit: bandwidth(0, 'Maximum rate of each flow, r; 0 or unlimited: no limit.', { min: 0, unlimited: 0 }),
   bandwidth: bandwidth('100Mbps', 'Bandwidth of the links, C.'),

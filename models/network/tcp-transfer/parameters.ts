@@ -21,7 +21,9 @@ const ownParameters = {
   receiveWindow: count(0, 'segments', 'TCP receive window; 0 or unlimited: no limit.', { unlimited: 0 }),
   delayedAcks: boolean('Whether the receiver acknowledges only every second segment (delayed ACKs).'),
   ackDelay: duration('200ms', 'Delayed-ACK timer: how long the acknowledgement of a single segment is held back.'),
-  tlsRoundTrips: count(0, 'round trips', 'Round trips of the TLS handshake: 1 for TLS 1.3, 0 for no TLS.'),
+  tlsRoundTrips: count(0, 'round trips', 'Round trips of the TLS handshake: 1 for TLS 1.3, 0 for no TLS.', {
+    max: 100,
+  }),
   loss: share(0, 'Probability p that a data segment is lost, if detail = packets.', { max: 0.5 }),
   congestion: choice(
     ['tahoe', 'reno', 'newreno', 'cubic'],
@@ -29,7 +31,9 @@ const ownParameters = {
   ),
   queue: count(0, 'packets', "Size of the server's outgoing link buffer; 0 or unlimited: no limit.", { unlimited: 0 }),
   minTimeout: duration('1s', 'Minimum retransmission time-out, if detail = packets.', { above: 0 }),
-  transfers: count(1, 'transfers', 'Number of consecutive transfers in a run, each over a new connection.'),
+  transfers: count(1, 'transfers', 'Number of consecutive transfers in a run, each over a new connection.', {
+    max: 10_000_000,
+  }),
   flows: count(1, 'connections', 'Number of transfers that start together and share the path.', { max: 10_000 }),
 }
 

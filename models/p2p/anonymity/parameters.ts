@@ -9,7 +9,9 @@ export const parameters = {
     'Probability that a member forwards a request to another member instead of the server, p.',
     { below: 1 },
   ),
-  rounds: count(1, 'paths', 'Number of paths of one sender that the adversary observes before guessing.'),
+  rounds: count(1, 'paths', 'Number of paths of one sender that the adversary observes before guessing.', {
+    max: 1_000_000,
+  }),
 }
 
 export type Settings = Resolved<typeof parameters>

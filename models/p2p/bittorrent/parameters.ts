@@ -35,7 +35,7 @@ const ownParameters = {
     ['flash-crowd', 'poisson'],
     'Arrivals of leechers (downloading peers): a flash crowd at the start, or a Poisson process.',
   ),
-  leechers: count(100, 'leechers', 'Number of leechers (downloading peers) in the flash crowd, N.'),
+  leechers: count(100, 'leechers', 'Number of leechers (downloading peers) in the flash crowd, N.', { max: 1_000_000 }),
   joinWindow: duration(0, 'Period within which the leechers of the flash crowd join, at uniformly random times.'),
   arrivalRate: orPattern(
     rate(0.1, 'Poisson arrival rate of leechers (downloading peers), lambda, or a load pattern or trace.'),
@@ -44,7 +44,7 @@ const ownParameters = {
     0,
     'leechers',
     'Number of leechers present at the start that lack only the first piece (the "one club"); Poisson arrivals only.',
-    { min: 0 },
+    { min: 0, max: 1_000_000 },
   ),
   afterDownload: choice(
     ['leave', 'linger', 'stay'],
@@ -57,7 +57,9 @@ const ownParameters = {
   meanLinger: duration('10min', 'Mean time a peer keeps seeding after its download, 1/gamma.', { above: 0 }),
   abortRate: rate(0, 'Rate at which each leecher aborts its download, theta.', { min: 0 }),
 
-  initialSeeds: count(1, 'seeds', 'Number of peers that have the whole file from the start and never leave.'),
+  initialSeeds: count(1, 'seeds', 'Number of peers that have the whole file from the start and never leave.', {
+    max: 1_000_000,
+  }),
   seedUpload: bandwidth('6Mbps', 'Upload bandwidth of each initial seed, us.'),
   upload: bandwidth('400kbps', 'Upload bandwidth of a typical leecher, u; 0 makes it a free rider.', { min: 0 }),
   download: bandwidth('1500kbps', 'Download bandwidth of a typical leecher, d.'),
@@ -125,9 +127,13 @@ const ownParameters = {
     { above: 0 },
   ),
   smartSeed: boolean('Whether an initial seed sends every piece once before it repeats any.'),
-  regularSlots: count(4, 'slots', 'Number of upload slots a peer gives to its best neighbours, k.', { min: 0 }),
+  regularSlots: count(4, 'slots', 'Number of upload slots a peer gives to its best neighbours, k.', {
+    min: 0,
+    max: 1_000_000,
+  }),
   optimisticSlots: count(1, 'slots', 'Number of upload slots for optimistic unchokes of random neighbours.', {
     min: 0,
+    max: 1_000_000,
   }),
   chokeInterval: duration('10s', 'Time between choke rounds, in which a peer picks whom to upload to.', { above: 0 }),
   chokeAt: choice(
@@ -139,7 +145,7 @@ const ownParameters = {
     'How a peer measures transfer rates when it chooses whom to upload to: bit by bit ("continuous"), or in whole pieces ("by-piece"). A whole piece counts as sent when its transfer starts and as received when it ends.',
   ),
   optimisticRounds: count(3, 'rounds', 'Number of choke rounds between rotations of the optimistic unchokes.'),
-  trackerList: count(50, 'peers', 'Number of random peers that the tracker returns per request.'),
+  trackerList: count(50, 'peers', 'Number of random peers that the tracker returns per request.', { max: 1_000_000 }),
   minNeighbours: count(20, 'peers', 'Number of neighbours below which a peer asks the tracker for more.', { min: 0 }),
   maxNeighbours: count(80, 'peers', 'Maximum number of neighbours of a peer, d.', { max: mostNeighbours }),
   externalPeers: count(

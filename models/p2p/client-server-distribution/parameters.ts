@@ -11,7 +11,7 @@ import {
 
 export const parameters = {
   fileSize: bytes('102.4MB', 'Size of the file, F.', { min: 1 }),
-  servers: count(1, 'servers', 'Number of servers that hold the file.'),
+  servers: count(1, 'servers', 'Number of servers that hold the file.', { max: 1_000_000 }),
   serverUpload: bandwidth('6Mbps', 'Upload bandwidth of each server, us.'),
   striping: boolean({
     default: true,
@@ -26,7 +26,7 @@ export const parameters = {
     ['poisson', 'flash-crowd'],
     'Client arrivals: a Poisson process, or all at the start (flash crowd).',
   ),
-  clients: count(100, 'clients', 'Number of clients in the flash crowd, N.'),
+  clients: count(100, 'clients', 'Number of clients in the flash crowd, N.', { max: 10_000_000 }),
   arrivalRate: rate('0.004/s', 'Poisson arrival rate of clients, lambda.'),
   download: bandwidth('1500kbps', 'Download bandwidth of a typical client, d.'),
   fastShare: share(0, 'Fraction of clients with the fast downlink (fastDownload).'),

@@ -14,6 +14,7 @@ export const parameters = {
     1,
     'contacts',
     'Number of contacts after which a site stops spreading the rumour. If interest = coin, the number is random and k is its mean.',
+    { max: 1_000_000 },
   ),
   feedback: boolean({
     default: true,
@@ -32,8 +33,9 @@ export const parameters = {
   }),
   hunts: count(0, 'contacts', 'Number of other partners a site tries in the same cycle after being refused.', {
     min: 0,
+    max: 1_000_000,
   }),
-  cycles: count(10_000, 'cycles', 'Maximum number of gossip cycles in a run.'),
+  cycles: count(10_000, 'cycles', 'Maximum number of gossip cycles in a run.', { max: 10_000_000 }),
 }
 
 export type Epidemic = Resolved<typeof parameters>

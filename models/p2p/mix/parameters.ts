@@ -10,6 +10,7 @@ export const parameters = {
     1,
     'messages',
     'Number of messages from one sender, r, that an intersection attack observes before the remaining possible senders are counted.',
+    { max: 1_000_000 },
   ),
 }
 

@@ -11,14 +11,16 @@ const { zeroIsUnlimited: _, ...guards } = count(
 
 export const parameters = {
   ...pathParameters,
-  relays: count(1000, 'relays', 'Number of relays that circuits are chosen from.'),
+  relays: count(1000, 'relays', 'Number of relays that circuits are chosen from.', { max: 10_000_000 }),
   corrupt: count(100, 'relays', 'Number of relays controlled by the adversary, c.', { min: 0 }),
   hops: count(3, 'relays', 'Number of relays in a circuit, l; 0: direct connection, no anonymity.', {
     min: 0,
     max: 1000,
   }),
   guards,
-  circuits: count(100, 'circuits', 'Number of circuits per sender; the sender is found if any is compromised.'),
+  circuits: count(100, 'circuits', 'Number of circuits per sender; the sender is found if any is compromised.', {
+    max: 1_000_000,
+  }),
   cell: bytes('512B', 'Size of a cell (the fixed-size packet of a circuit), including a 14 B header.', { min: 15 }),
 }
 

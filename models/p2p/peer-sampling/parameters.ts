@@ -49,7 +49,7 @@ export const parameters = {
     ['random', 'lattice', 'growing'],
     'How the overlay starts: each node knows random peers ("random") or its nearest peers on a ring ("lattice"), or nodes join gradually and at first know only node 0 ("growing").',
   ),
-  joining: count(500, 'nodes', 'Number of nodes that join per cycle if start = growing.'),
+  joining: count(500, 'nodes', 'Number of nodes that join per cycle if start = growing.', { max: 10_000_000 }),
   cycles: count(50, 'cycles', 'Number of gossip cycles; each live node starts one exchange per cycle.', {
     max: 100_000,
   }),
@@ -71,8 +71,8 @@ export const parameters = {
       min: 0,
     },
   ),
-  sample: count(500, 'nodes', 'Number of nodes sampled to measure the clustering coefficient.'),
-  sources: count(5, 'nodes', 'Number of source nodes sampled to measure path length.'),
+  sample: count(500, 'nodes', 'Number of nodes sampled to measure the clustering coefficient.', { max: 10_000_000 }),
+  sources: count(5, 'nodes', 'Number of source nodes sampled to measure path length.', { max: 10_000_000 }),
 }
 
 export type PeerSampling = Resolved<typeof parameters>

@@ -14,6 +14,7 @@ export const parameters = {
     1746,
     'links',
     'Degree of the largest hub of a power-law graph, before duplicate links are dropped.',
+    { max: 2_000_000 },
   ),
   strategy: choice(
     ['flooding', 'expanding ring', 'walkers', 'probes'],
@@ -23,7 +24,9 @@ export const parameters = {
   firstRing: count(1, 'hops', 'TTL of the first flood of an expanding-ring search.'),
   ringStep: count(2, 'hops', 'TTL increment between the floods of an expanding-ring search.'),
   walkers: count(32, 'walkers', 'Number of parallel random walkers per query, k.', { max: 100_000 }),
-  steps: count(20_000, 'hops', 'Maximum number of hops per random walker, or of probes per query.'),
+  steps: count(20_000, 'hops', 'Maximum number of hops per random walker, or of probes per query.', {
+    max: 100_000_000,
+  }),
   check: count(4, 'hops', 'Number of hops after which a walker checks with the origin whether to continue.'),
   memory: choice(['none', 'not back', 'unused links'], {
     default: 'unused links',
@@ -54,8 +57,10 @@ export const parameters = {
     ['any', 'largest component'],
     'Nodes that issue queries: any, or only those in the largest connected component (a random graph has isolated nodes).',
   ),
-  settle: count(0, 'queries', 'Number of warm-up queries, excluded from the statistics.', { min: 0 }),
-  queries: count(500, 'queries', 'Number of measured queries; each starts at a random node that lacks the object.'),
+  settle: count(0, 'queries', 'Number of warm-up queries, excluded from the statistics.', { min: 0, max: 100_000_000 }),
+  queries: count(500, 'queries', 'Number of measured queries; each starts at a random node that lacks the object.', {
+    max: 100_000_000,
+  }),
 }
 
 export type Search = Resolved<typeof parameters>

@@ -24,9 +24,11 @@ export const parameters = {
     30,
     'peers',
     'Maximum number of others that a super-peer (a peer that serves clients) contacts per round, to find one of lower capacity and take over its clients. Used only if super-peers are elected by gossip (formation = sg-1).',
+    { max: 1_000_000 },
   ),
   formationCycles: count(30, 'cycles', 'Number of gossip rounds in which super-peers are elected.', {
     min: 0,
+    max: 1_000_000,
   }),
   crashAt: count(
     'unlimited',

@@ -8,6 +8,7 @@ export const parameters = {
     10,
     'peers',
     'Number of candidates from which a node picks its gossip partner at random, psi. They are the known peers fewest hops from it in the topology being built, such as a ring.',
+    { max: 1_000_000 },
   ),
   message: count(
     'unlimited',
@@ -30,6 +31,7 @@ export const parameters = {
   }),
   cycles: count(40, 'cycles', 'Maximum number of gossip cycles; a run ends early if the topology is complete.', {
     min: 0,
+    max: 1_000_000,
   }),
 }
 

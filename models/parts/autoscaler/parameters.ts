@@ -17,7 +17,10 @@ const scalingKeys = {
   },
   startUp: durations('1min', 'Start-up time: how long a new copy takes until it accepts calls.'),
   coolDown: duration('1min', 'Time between scaling decisions (sync period).', { above: 0 }),
-  min: count(1, 'copies', 'Minimum number of copies; 0: scale to zero, and start a copy when jobs arrive.', { min: 0 }),
+  min: count(1, 'copies', 'Minimum number of copies; 0: scale to zero, and start a copy when jobs arrive.', {
+    min: 0,
+    max: 10_000_000,
+  }),
   max: count('unlimited', 'copies', 'Maximum number of copies that the autoscaler may run.'),
   scaleUpTolerance: amount(0, '1', 'Fraction by which the metric may exceed its target before copies are added.', {
     isShare: true,

@@ -20,6 +20,7 @@ const choosing = {
     100,
     'points',
     'Virtual nodes per service on the consistent-hash ring; more nodes spread the keys more evenly.',
+    { max: 100_000 },
   ),
 }
 

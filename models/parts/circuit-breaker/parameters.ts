@@ -36,7 +36,9 @@ export const breakerKeys = {
       },
     ),
   ),
-  window: count(20, 'calls', 'Size of the sliding window as a number of recent calls, if the breaker has no period.'),
+  window: count(20, 'calls', 'Size of the sliding window as a number of recent calls, if the breaker has no period.', {
+    max: 10_000_000,
+  }),
   period: or(
     'none',
     or(
@@ -122,6 +124,7 @@ export const breakerKeys = {
     'unlimited',
     'buckets',
     'Number of buckets of a period, whose calls leave the sliding window together; unlimited: each call leaves by itself.',
+    { max: 1_000_000 },
   ),
   counts: choice(
     ['completed', 'from-probe', 'arrivals'],

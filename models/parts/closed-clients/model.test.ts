@@ -145,7 +145,7 @@ describe('a number of closed clients that changes', () => {
     ['steps(10/s, 20/s, each 1min)', 'expected something like steps(10, 50, 100, each 1min)'],
     ['ramp(0, 0, 1min)', 'it has no number above 0'],
     ['ramp(0, 5M, 1min)', 'at most 1000000 are possible'],
-    ['hourly(1, 2)', 'expected an integer >= 1 (unit clients); also steps('],
+    ['hourly(1, 2)', 'expected an integer >= 1 and <= 10000000 (unit clients); also steps('],
   ])('is refused as %s', (number, message) => {
     expect(() => resolveParameters(model, { 'clients.number': number })).toThrow(message)
   })

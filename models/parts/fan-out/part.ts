@@ -15,7 +15,7 @@ const parameters = {
   width: count('unlimited', 'services', 'Number of services that each job is sent to; unlimited: all.'),
   needs: count('unlimited', 'answers', 'Number of successful replies to wait for (quorum); unlimited: all.'),
   picks: choice(['hash', 'random'], 'How to pick a subset of the services: by hash of the key, or at random.'),
-  points: count(100, 'points', 'Virtual nodes per service on the consistent-hash ring.'),
+  points: count(100, 'points', 'Virtual nodes per service on the consistent-hash ring.', { max: 100_000 }),
   cancels: choice(cancellations, {
     default: 'nothing',
     doc: 'Which outstanding calls are cancelled once enough replies have arrived: none, those still queued, or all.',

@@ -21,7 +21,10 @@ export const parameters = withPresets(
     ),
     order: choice(['none', 'key'], 'Ordering guarantee: none, or jobs with the same key run one at a time, in order.'),
     room: count('unlimited', 'jobs', 'Capacity of the queue, including jobs in progress; further jobs are rejected.'),
-    starts: count(0, 'jobs', 'Initial backlog: number of jobs in the queue at the start.', { min: 0 }),
+    starts: count(0, 'jobs', 'Initial backlog: number of jobs in the queue at the start.', {
+      min: 0,
+      max: 100_000_000,
+    }),
     backoffFactor: amount(1, '1', 'Multiplier of the pause from one failure of a job to the next.', { min: 1 }),
     backoffCap: duration('unlimited', 'Maximum pause before a failed job is redelivered.', { above: 0 }),
     requeue: choice(
@@ -41,6 +44,7 @@ export const parameters = withPresets(
       0,
       'partitions',
       'Number of partitions, chosen by the key of a job; one consumer processes each partition in order. 0: no partitions.',
+      { max: 1_000_000 },
     ),
     whenFull: choice(
       ['reject', 'drop-oldest'],

@@ -10,9 +10,9 @@ import { Vote } from '../../algorithms/voting/vote.ts'
 import { observations } from '../../framework/systems/calls/seen.ts'
 
 const parameters = {
-  replicas: count(3, 'nodes', 'Replication factor: number of nodes that store each key, N.'),
-  reads: count(2, 'answers', 'Read quorum: number of replies that a read waits for, R.'),
-  writes: count(2, 'answers', 'Write quorum: number of acknowledgements that a write waits for, W.'),
+  replicas: count(3, 'nodes', 'Replication factor: number of nodes that store each key, N.', { max: 10_000 }),
+  reads: count(2, 'answers', 'Read quorum: number of replies that a read waits for, R.', { max: 10_000 }),
+  writes: count(2, 'answers', 'Write quorum: number of acknowledgements that a write waits for, W.', { max: 10_000 }),
   leader: boolean(
     'Whether writes go through a leader (the first replica of the key). If so, reads go to a random quorum.',
   ),
@@ -25,7 +25,7 @@ const parameters = {
     'Hinted hand-off: interval between attempts to deliver missed writes to a node; unlimited: no hand-off.',
     { above: 0 },
   ),
-  points: count(100, 'points', 'Virtual nodes per storage node on the consistent-hash ring.'),
+  points: count(100, 'points', 'Virtual nodes per storage node on the consistent-hash ring.', { max: 100_000 }),
 }
 
 const metrics = {

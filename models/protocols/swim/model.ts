@@ -32,7 +32,9 @@ export default defineModel({
     members: count(16, 'members', 'Number of members of the group, n.', { min: 3, max: 2000 }),
     period: duration('1s', 'Protocol period: the time between the probes of a member, T.', { above: 0 }),
     pingTimeout: duration('200ms', 'Time without an ack after which a member sends ping-reqs.', { above: 0 }),
-    helpers: count(3, 'members', 'Number of members that get a ping-req when a ping has no ack, k.'),
+    helpers: count(3, 'members', 'Number of members that get a ping-req when a ping has no ack, k.', {
+      max: 1_000_000,
+    }),
     spread: count(3, 'messages', 'A member piggybacks an update on this many times ln n messages, lambda.', { min: 0 }),
   },
   network: {

@@ -12,7 +12,7 @@ export default defineModel({
   title: 'Two-phase commit with crashes',
   source: 'Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems (1987), ch. 7',
   parameters: {
-    participants: count(3, 'participants', 'Number of participants in each transaction, n.'),
+    participants: count(3, 'participants', 'Number of participants in each transaction, n.', { max: 100_000 }),
     transactionRate: rate('50/s', 'Poisson arrival rate of transactions.'),
     noVote: share('2%', 'Probability that a participant votes no.'),
     forcedWrite: duration('10ms', 'Time to force a record to the log, w.'),

@@ -16,7 +16,7 @@ export default defineModel({
   parameters: {
     arrivalRate: arrivalPattern({ default: 8, doc: 'Poisson arrival rate, lambda.' }),
     serviceRate: rate(1, 'Service rate of one server, mu.'),
-    servers: count(10, 'servers', 'Number of identical servers, c.'),
+    servers: count(10, 'servers', 'Number of identical servers, c.', { max: 10_000_000 }),
   },
   metrics: {
     meanWait: { unit: 's', doc: 'Mean time from arrival to start of service, Wq.' },

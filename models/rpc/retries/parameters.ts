@@ -53,6 +53,7 @@ const ownParameters = {
       10,
       'clients',
       'Number of closed-loop clients, which may change in steps or ramps; used only if load = closed.',
+      { max: 10_000_000 },
     ),
   ),
   thinkTime: durations('exponential(100ms)', 'Think time of a closed-loop client between calls.'),

@@ -37,7 +37,9 @@ export const parameters = {
     "Write-back delay in the client's cache (30 s in Sprite); writes within the delay are coalesced. 0: write-through.",
   ),
   serverTime: duration(0, 'Server CPU time per request; requests are served in order of arrival.'),
-  scanners: count(0, 'clients', 'Number of additional clients that each read a long file sequentially.'),
+  scanners: count(0, 'clients', 'Number of additional clients that each read a long file sequentially.', {
+    max: 1_000_000,
+  }),
   scanTime: duration('10ms', 'Time that a client scanning a file spends processing each block, Z.'),
   prefetch: count(0, 'blocks', 'Number of blocks that a scanning client prefetches, d; 0: fetch on demand.', {
     max: 10_000,
@@ -45,7 +47,9 @@ export const parameters = {
   crashAt: duration(0, 'Time at which the server crashes and loses its leases and callbacks, if outage > 0.'),
   outage: duration(0, "Time from the server's crash to its restart; 0: it never crashes."),
   retryInterval: duration('1.1s', "Time between a client's retries while the server is down.", { above: 0 }),
-  handles: count(0, 'files', 'Number of files that each client reopens after a server crash, if protocol = callback.'),
+  handles: count(0, 'files', 'Number of files that each client reopens after a server crash, if protocol = callback.', {
+    max: 1_000_000,
+  }),
   reopenTime: duration('2ms', 'Server CPU time to reopen a file, c.'),
   recoverySpread: duration(0, 'Window over which clients randomly start to reopen files, J; 0: all at once.'),
   refreshInterval: duration(0, "Time between a client's soft-state refreshes, tau; 0 or unlimited: never.", {

@@ -10,7 +10,10 @@ export const parameters = {
     "Where the servers run: on a remote machine (elsewhere) or the client's (here).",
   ),
   servers: count(1, 'servers', 'Number of servers in a transaction, n.', { min: 0, max: 1000 }),
-  operations: count(1, 'operations', 'Number of sequential calls to each server per transaction, k.', { min: 0 }),
+  operations: count(1, 'operations', 'Number of sequential calls to each server per transaction, k.', {
+    min: 0,
+    max: 1_000_000,
+  }),
   size: amount('32B', 'B', 'Number of bytes that each operation reads or writes.'),
   log: choice(['disk', 'none'], 'Log device. With "none", logging costs CPU time but no disk time.'),
   revolution: duration('16.67ms', 'Rotation time of the log disk.', { above: 0 }),

@@ -9,7 +9,7 @@ export const parameters = {
   points: count(100, 'points', 'Number of virtual nodes per server on the hash ring, v.', { max: 10_000 }),
   bound: amount(1.25, '1', 'Maximum number of keys per server, relative to the mean, if scheme = bounded.', { min: 1 }),
   keys: count(1_000_000, 'keys', 'Number of keys distributed over the servers.', { max: 100_000_000 }),
-  rounds: count(1, 'rounds', 'Number of independent random placements of the servers in a run.'),
+  rounds: count(1, 'rounds', 'Number of independent random placements of the servers in a run.', { max: 1_000_000 }),
 }
 
 export type Settings = Resolved<typeof parameters>

@@ -12,7 +12,7 @@ import {
 
 export const parameters = {
   edges: count(10, 'edges', 'Number of edge servers, n.', { max: 100_000 }),
-  catalogue: count(10_000, 'objects', 'Number of distinct objects at the origin.'),
+  catalogue: count(10_000, 'objects', 'Number of distinct objects at the origin.', { max: 100_000_000 }),
   alpha: amount(0.8, '1', 'Exponent of the Zipf distribution of object popularity; 0: uniform.', { max: 10 }),
   edgeCache: count(100, 'objects', "Size of each edge server's LRU cache, in objects.", { min: 0, unlimited: true }),
   cooperation: choice(
@@ -30,7 +30,9 @@ export const parameters = {
   collapse: boolean({ default: true, doc: 'Whether a cache coalesces concurrent misses for the same object.' }),
   requestRate: rate(100, 'Total arrival rate of regular requests (Poisson), lambda.', { min: 0 }),
   crowdRate: rate(0, 'Peak request rate of a flash crowd, on top of the regular requests.'),
-  crowdObjects: count(1, 'objects', 'Number of hot objects that the flash crowd requests, all equally often.'),
+  crowdObjects: count(1, 'objects', 'Number of hot objects that the flash crowd requests, all equally often.', {
+    max: 100_000_000,
+  }),
   crowdAt: duration(0, 'Start time of the flash crowd.'),
   crowdRise: duration('1min', 'Time over which the flash crowd ramps up from 0 to its peak rate.'),
   objectSize: bytes('41kB', 'Size of an object.', { min: 1 }),

@@ -8,11 +8,11 @@ export default defineModel({
   title: 'A chat room',
   source: 'Yoshikawa et al., Using smart clients to build scalable services, USENIX 1997',
   parameters: {
-    members: count(100, 'members', 'Number of members per chat room, n.'),
+    members: count(100, 'members', 'Number of members per chat room, n.', { max: 1_000_000 }),
     messageRate: rate('0.1/s', 'Rate at which each member posts messages, m.'),
     messageSize: bytes('200B', 'Size of a message.', { min: 1 }),
     uplink: bandwidth('10Mbps', "Bandwidth of the server's uplink."),
-    rooms: count(1, 'rooms', 'Number of chat rooms that share the uplink, r.'),
+    rooms: count(1, 'rooms', 'Number of chat rooms that share the uplink, r.', { max: 1_000_000 }),
   },
   metrics: {
     meanDelay: { unit: 's', doc: 'Mean time from posting a message until a member receives it.' },

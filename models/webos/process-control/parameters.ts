@@ -2,7 +2,7 @@ import { durationProblem } from '../../framework/values/durations.ts'
 import { bytes, count, duration, durations, law, rate, type Resolved, share } from '../../framework/model/definition.ts'
 
 export const parameters = {
-  guests: count(4, 'guests', 'Number of guest processes, each always busy, g.', { min: 0 }),
+  guests: count(4, 'guests', 'Number of guest processes, each always busy, g.', { min: 0, max: 1_000_000 }),
   cpuCap: share(0.25, 'Maximum fraction of the CPU that each guest may use, c.', { above: 0 }),
   guestWork: durations('exponential(1s)', 'CPU time of a guest job without a sandbox.'),
   systemCalls: rate(5000, 'Number of system calls per second of guest CPU time, k.', { min: 0 }),

@@ -6,7 +6,7 @@ export const parameters = {
   peak: rate('unlimited', 'Peak request rate; the load then ramps down to the initial rate and up again.'),
   arrivals: choice(['even', 'poisson'], 'Whether requests arrive at even intervals or as a Poisson process.'),
   capacity: rate('100/s', 'Requests per second that one server can handle, mu.'),
-  servers: count(1, 'servers', 'Initial and minimum number of servers, c.'),
+  servers: count(1, 'servers', 'Initial and minimum number of servers, c.', { max: 1_000_000 }),
   maxServers: count(10, 'servers', 'Maximum number of servers.', { unlimited: true }),
   threshold: amount(0.8, '1', 'Scale-out threshold, u, as a ratio of load to running capacity.', {
     above: 0,

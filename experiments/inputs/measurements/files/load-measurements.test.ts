@@ -82,6 +82,15 @@ describe('files of measurements', () => {
     expect(() => loadMeasurements(['no*.log'], folder)).toThrow('no*.log: there is no such file')
     expect(() => loadMeasurements(['book.xlsx'], folder)).toThrow('save the sheet as CSV')
   })
+
+  it.each([
+    [100_000, 'it holds only zero bytes'],
+    [2e9, 'it begins with more than 1 GB of zero bytes'],
+  ])('are refused when they are %d zero bytes', (size, reason) => {
+    writeFileSync(join(folder, 'zeros'), '')
+    truncateSync(join(folder, 'zeros'), size)
+    expect(() => loadMeasurements(['zeros'], folder)).toThrow(reason)
+  })
 })
 
 describe('a parameter that names a log', () => {

@@ -25,6 +25,8 @@ export interface FileText extends LogText {
 }
 
 const chunkBytes = 65_536
+/** Most zero bytes at the start of a file. */
+const largestHole = 1e9
 
 /**
  * @param path for messages
@@ -41,7 +43,7 @@ export function fileTexts(file: string, path: string): FileText[] {
       bytes: () => checkedAsTable(bytes),
     }))
   const content = (): Iterable<Uint8Array> =>
-    hasSignature(start, '\x1f\x8b') ? gunzipped(read(file), path) : read(file)
+    afterHole(hasSignature(start, '\x1f\x8b') ? gunzipped(read(file), path) : read(file))
   const [first = Buffer.alloc(0)] = content()
   checkPacking(Buffer.from(first))
   const version = `${file} ${size} ${mtimeMs}`
@@ -75,6 +77,22 @@ function* read(file: string): Iterable<Buffer> {
   } finally {
     closeSync(descriptor)
   }
+}
+
+/** Skips the chunks of zero bytes that begin a log which was truncated while its server kept writing. */
+function* afterHole(chunks: Iterable<Uint8Array>): Iterable<Uint8Array> {
+  const zeros = Buffer.alloc(chunkBytes)
+  let hole = 0
+  let hasData = false
+  for (const bytes of chunks) {
+    hasData ||= !zeros.subarray(0, bytes.length).equals(bytes)
+    if (hasData) yield bytes
+    else if ((hole += bytes.length) > largestHole)
+      throw new Error(
+        `it begins with more than ${largestHole / 1e9} GB of zero bytes, which is the limit; remove them with tr -d '\\0'`,
+      )
+  }
+  if (hole > 0 && !hasData) throw new Error('it holds only zero bytes')
 }
 
 /** Node's zlib has no synchronous stream, and fflate does not check the checksum. */

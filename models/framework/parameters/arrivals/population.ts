@@ -3,6 +3,7 @@ import { readStages, type Stages, stagesText } from './arrival-stages.ts'
 import { largest } from '../../values/extremes.ts'
 import { integer, type Parameter, type PlainValue } from '../parameter.ts'
 import { expecting, readOrRefuse } from '../../values/value-problem.ts'
+import { countLimits } from '../../values/limits.ts'
 
 /** A number of clients that changes during a run. */
 export interface ChangingPopulation {
@@ -19,7 +20,7 @@ const mostChanges = 1_000_000
 
 /** A number of clients: constant, or in the `steps(...)` and `ramp(...)` that rates have. */
 export function population(options: { doc: string; default: number }): Parameter<number | ChangingPopulation> {
-  const constant = integer({ ...options, unit: 'clients', min: 1 })
+  const constant = integer({ ...options, unit: 'clients', min: 1, max: countLimits.clients })
   const expects = `${constant.expects}; also ${examples.steps} or ${examples.ramp}`
   const written = (input: unknown, forPeople: boolean): string | undefined => {
     const [kind, inside] = formOf(input) ?? []
@@ -55,6 +56,8 @@ function stagesOf(kind: 'steps' | 'ramp', inside: string): Stages {
   const numbers = stages.points.map(([, number]) => number)
   const odd = numbers.find((number) => !Number.isSafeInteger(number))
   if (odd !== undefined) throw new RangeError(`it has ${odd} clients, not a whole number`)
+  if (largest(numbers) > countLimits.clients)
+    throw new RangeError(`it has ${largest(numbers)} clients, and at most ${countLimits.clients} are possible`)
   const changes = numbers.reduce((sum, number, i) => sum + Math.abs(number - (numbers[i - 1] ?? number)), 0)
   if (kind === 'ramp' && changes > mostChanges)
     throw new RangeError(`it adds and removes ${changes} clients, and at most ${mostChanges} are possible; use steps`)

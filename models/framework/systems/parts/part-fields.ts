@@ -15,6 +15,7 @@ import { didYouMean, whatItHas } from '../../values/suggest.ts'
 import { readOrRefuse, ValueProblem } from '../../values/value-problem.ts'
 import { callsMistake, cycleMistake, limits, operationsOf } from './check-calls.ts'
 import type { SystemPart } from './system-parts.ts'
+import { countLimits, countUpTo } from '../../values/limits.ts'
 
 type Step = Exclude<StepOf, string>
 
@@ -137,8 +138,8 @@ function parameterOf(key: keyof typeof usual, call: string): Parameter {
   if (key === 'share') return share(1, `Fraction of the jobs that make ${call}.`)
   if (key === 'timeout') return duration('unlimited', `Time-out of ${call}.`, { above: 0 })
   if (key === 'size') return { ...sizeOfCall, doc: `Size of each request of ${call}.` }
-  const number = count(1, 'calls', `How many times a job makes ${call}.`)
-  const expects = `an integer >= 1, or a distribution with a mean above 0 and up to ${limits.repeats}, such as poisson(5)`
+  const number = count(1, 'calls', `How many times a job makes ${call}.`, { max: countLimits.calls })
+  const expects = `${countUpTo(countLimits.calls)}, or a distribution with a mean above 0 and up to ${limits.repeats}, such as poisson(5)`
   const parse = (input: unknown): PlainValue => {
     if (typeof input !== 'string' || !input.includes('(')) return number.parse(input)
     const law = readOrRefuse(input, expects, () => countLaw(input))

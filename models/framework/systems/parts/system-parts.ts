@@ -7,6 +7,7 @@ import { integer, type Parameter, type PlainValue } from '../../parameters/param
 import type { PartKind, Reference } from './part.ts'
 import { type Puller, pullers } from './pulled-queues.ts'
 import { zonesOfPart } from './zones.ts'
+import { countLimits } from '../../values/limits.ts'
 
 /** Where another part adds and removes the copies of one: the full names of its parameters and metric, such as `autoscaler.min`. */
 export type Scaling = NonNullable<Reference['keeps']>
@@ -192,7 +193,7 @@ export function parametersOf({ name, given, kind, inherited }: SystemPart): Reco
   const all: Record<string, Parameter> = {}
   if (given.copies !== undefined) {
     const doc = 'Number of copies (instances) of the part.'
-    all[`${name}.copies`] = integer({ default: given.copies, unit: 'copies', min: 1, doc })
+    all[`${name}.copies`] = integer({ default: given.copies, unit: 'copies', min: 1, max: countLimits.copies, doc })
   }
   const written = (key: string, value: unknown): Parameter => {
     const { defaultBy: _defaultBy, inherits: _inherits, ...parameter } = kind.parameters[key]!
