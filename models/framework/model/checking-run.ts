@@ -11,7 +11,7 @@ import { type ProgramChecks, type ProgramsOfRun, programsOfRuns, type Responses 
 import { caught } from '../values/value-problem.ts'
 import type { Model } from './definition.ts'
 import { EndedEarly, type RunObserver, type RunOfStudy, type RunResult } from './simulate.ts'
-import { simulate, simulateInStretches, toEnd } from './simulate.ts'
+import { simulateInStretches, toEnd } from './simulate.ts'
 
 /** The events of a short checking run. */
 const shortCheck = 50_000
@@ -41,14 +41,14 @@ export function* simulateWithChecks(
   }
   const mayCheck = programs.hasPrograms === true && programs.hasPassedPolicy !== true
   if (outcome instanceof Error) {
-    const { checks = [] } = mayCheck ? check(model, run, Infinity, sim!.executed) : {}
+    const { checks = [] } = mayCheck ? yield* check(model, run, Infinity, sim!.executed) : {}
     const causes = new Set(checks.flatMap((one) => one.likelyCauses()))
     for (const text of [...causes].slice(0, mostCauses)) outcome.message += `\nA likely cause: ${text}`
     throw outcome
   }
   const isFirst = run.replication === 0
   if (!mayCheck || !(isFirst || programs.mayDropWaits === true)) return outcome
-  const found = findingsOf(check(model, run, isFirst ? shortCheck : 0, outcome.events))
+  const found = findingsOf(yield* check(model, run, isFirst ? shortCheck : 0, outcome.events))
   return found.length === 0 ? outcome : { ...outcome, remarks: [...found, ...(outcome.remarks ?? [])] }
 }
 
@@ -58,21 +58,34 @@ interface EndedCheck {
   readonly failure: Error | undefined
 }
 
-/** @param maxEvents those of the run itself */
-function check(model: Model, run: RunOfStudy, minEvents: number, maxEvents: number): EndedCheck {
+/**
+ * Yields at each look, so that it does not block the thread of a command.
+ * @param maxEvents those of the run itself
+ */
+function* check(
+  model: Model,
+  run: RunOfStudy,
+  minEvents: number,
+  maxEvents: number,
+): Generator<void, EndedCheck, void> {
   const checks: ProgramChecks[] = []
   let read: EndedCheck['read'] = () => ({})
-  const outcome = caught(Error, () =>
-    simulate({ ...model, build: (sim, p) => (read = model.build(sim, p)) }, run, {
+  let failure: Error | undefined
+  try {
+    yield* simulateInStretches({ ...model, build: (sim, p) => (read = model.build(sim, p)) }, run, {
       begins: (sim) =>
         void programsOfRuns.set(sim, { checking: { horizon: run.horizon, checks, metrics: model.metrics } }),
-      look({ executed }) {
-        const isDecided = executed >= minEvents && !checks.some((one) => one.isUndecided())
-        if (isDecided || executed > maxEvents) throw new EndedEarly()
+      look(sim) {
+        const isDecided = sim.executed >= minEvents && !checks.some((one) => one.isUndecided())
+        if (isDecided || sim.executed > maxEvents) throw new EndedEarly()
+        sim.pause()
       },
-    }),
-  )
-  return { checks, read, failure: outcome instanceof Error && !(outcome instanceof EndedEarly) ? outcome : undefined }
+    })
+  } catch (error) {
+    if (!(error instanceof Error)) throw error
+    if (!(error instanceof EndedEarly)) failure = error
+  }
+  return { checks, read, failure }
 }
 
 function findingsOf({ checks, read, failure }: EndedCheck): Remark[] {
