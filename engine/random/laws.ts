@@ -142,8 +142,8 @@ function gamma(shape: number, scale: number): Law {
  * @throws RangeError unless k is an integer >= 1 and mean > 0.
  */
 function erlang(k: number, mean: number): Law {
-  const valid = Number.isSafeInteger(k) && k >= 1 && positive(mean)
-  return makeLaw('erlang', { k, mean }, valid, 'an integer k >= 1 and a finite mean > 0', {
+  const valid = Number.isInteger(k) && k >= 1 && k <= 1_000_000 && positive(mean)
+  return makeLaw('erlang', { k, mean }, valid, 'an integer k >= 1 and <= 1000000 and a finite mean > 0', {
     mean,
     variance: (mean * mean) / k,
     sample: (stream) => stream.erlang(k, mean),

@@ -15,7 +15,8 @@
  */
 export function erlangB(servers: number, offered: number): number {
   let blocking = 1
-  for (let busy = 1; busy <= servers; busy++) blocking = (offered * blocking) / (busy + offered * blocking)
+  for (let busy = 1; busy <= servers && blocking > 0; busy++)
+    blocking = (offered * blocking) / (busy + offered * blocking)
   return blocking
 }
 
