@@ -96,7 +96,7 @@ export async function makeExecutor(choice: ExecutorChoice, out: string, limits: 
     }
     default: {
       const { threadExecutor } = await import('../../experiments/run/executor/threads.ts')
-      return threadExecutor({ jobs, eventList, ...each, keep: true, ownsProcess: true })
+      return threadExecutor({ jobs, eventList, ...each, keep: true, ownsProcess: true, usesMainThread: true })
     }
   }
 }
