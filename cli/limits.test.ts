@@ -5,6 +5,7 @@ import { InvalidArgumentError } from 'commander'
 import { afterAll, describe, expect, it } from 'vitest'
 import { plan, rare, replicate, sweep, validate } from '../experiments/api/index.ts'
 import { caught } from '../models/framework/values/value-problem.ts'
+import openClients from '../models/parts/open-clients/part.ts'
 import { makeProgram } from './program.ts'
 import { runHere } from './testing/run-here.ts'
 
@@ -46,6 +47,11 @@ describe('a count in a study file is refused with its limit', () => {
     expect(err).toMatch(new RegExp(`${limit}\\b`))
     expect(code).not.toBe(0)
   })
+})
+
+it('lets the clients of a system have more classes than a metric has levels', () => {
+  const mix = Array.from({ length: 250 }, (_, i) => `c${i} 0.4%`).join(', ')
+  expect(openClients.parameters.class.parse(mix)).toBe(mix)
 })
 
 it('refuses a huge value of every option that is a count', () => {

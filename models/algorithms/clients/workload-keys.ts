@@ -1,6 +1,7 @@
 /** The parameters and metrics of a `Workload`, and what it leaves of a model's closed forms and laws. */
+import { ValueProblem } from '../../framework/values/value-problem.ts'
 import { type RequestAccount, requestMetrics } from '../../framework/metrics/account.ts'
-import type { Law, Tally } from '../../../engine/index.ts'
+import { type Law, mostLevels, type Tally } from '../../../engine/index.ts'
 import type { ArrivalPattern, Laws, Parameter, Parameters } from '../../framework/model/definition.ts'
 import { byClass, type ClassValues } from '../../framework/parameters/by-class.ts'
 import { classMix, type ClassShare } from '../../framework/parameters/class-mix.ts'
@@ -15,11 +16,24 @@ export interface WorkloadSettings {
   readonly byClass: ClassValues
 }
 
+const mix = classMix('Request classes, each with its own metrics: a name, or a mix such as "short 99%, long 1%".')
+
+/** Each class is a level of the metrics by class, so the limit of levels applies. */
+const classes: Parameter<readonly ClassShare[]> = {
+  ...mix,
+  parse(input) {
+    const value = mix.parse(input)
+    const { length } = mix.resolve(value)
+    if (length > mostLevels) throw new ValueProblem(input, `at most ${mostLevels} classes`, `has ${length}`)
+    return value
+  },
+}
+
 /** @param keys the parameters that a class may have its own values of */
 export const classParameters = (
   keys: Parameters,
 ): { class: Parameter<readonly ClassShare[]>; byClass: Parameter<ClassValues> } => ({
-  class: classMix('Request classes, each with its own metrics: a name, or a mix such as "short 99%, long 1%".'),
+  class: classes,
   byClass: byClass(keys),
 })
 

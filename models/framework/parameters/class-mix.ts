@@ -1,8 +1,8 @@
-import { mostLevels } from '../../../engine/index.ts'
 import { sharesOf } from './mix.ts'
 import { define, type Parameter } from './parameter.ts'
 import { percentText } from '../values/numbers.ts'
 import { ValueProblem } from '../values/value-problem.ts'
+import { countLimits } from '../values/limits.ts'
 
 /** A class of requests, and its fraction of the requests of some clients. */
 export interface ClassShare {
@@ -20,9 +20,8 @@ function readMix(input: unknown): ClassShare[] {
     throw new ValueProblem(input, expects, found)
   }
   const entries = entriesOf(input)
-  // Each class is a level of the metrics by class.
-  if (entries.length > mostLevels)
-    refuse(`has ${entries.length} classes, and at most ${mostLevels} classes are possible`)
+  if (entries.length > countLimits.classes)
+    refuse(`has ${entries.length} classes, and at most ${countLimits.classes} classes are possible`)
   for (const [name = '', , more] of entries)
     if (!/^[a-z][a-zA-Z0-9]*$/.test(name) || name === NONE || more !== undefined)
       refuse(`has "${name}", and a name is letters and digits that begin in lower case`)

@@ -10,6 +10,8 @@ export const countLimits = {
   copies: 10_000_000,
   /** Closed-loop clients of one population. */
   clients: 10_000_000,
+  /** Classes of requests in one mix. */
+  classes: 10_000,
   /** How often a job makes one call. */
   calls: 1_000_000,
 }
