@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { RefObject } from 'preact'
 import { baseOf } from '../experiments/explorer/view-link.ts'
-import { readLink } from '../experiments/study/study-link.ts'
+import { readLink, textInLink } from '../experiments/study/study-link.ts'
 import type { Content } from './catalogue.ts'
 
 /** The bundled studies, each loaded when it is opened. */
@@ -24,6 +24,7 @@ export function useCurrentPage(): CurrentPage | undefined {
   useLayoutEffect(() => {
     const follow = async (): Promise<void> => {
       const { hash } = location
+      if (/\$\w+@/.test(textInLink(hash) ?? '')) await (await import('./runs/own-files.ts')).loadWholeTexts()
       const study = await studyAt(baseOf(hash))
       const shows = study !== undefined ? 'study' : /^#draw([=?]|$)/.test(hash) ? 'drawing' : 'other'
       if (hash === location.hash) setPage({ hash, shows, study })

@@ -2,9 +2,7 @@ import { createHash } from 'node:crypto'
 import { strFromU8 } from 'fflate'
 import { AnalysisError } from '../errors.ts'
 import type { Files } from './archive.ts'
-
-/** File that lists the SHA-256 of all others, as `sha256sum -c` reads it. */
-export const checksumsFile = 'SHA256SUMS'
+import { checksumsFile } from './layout.ts'
 
 /** The content of `SHA256SUMS` for some files. */
 export function checksumsOf(files: Files): string {

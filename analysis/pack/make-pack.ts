@@ -2,13 +2,13 @@
  * A pack is a zip with all that a reviewer needs to check a study: its file, its results and Meanwhile itself.
  *
  * This file gathers the content, `pack-readme.ts` writes the instructions, `checksums.ts` the SHA-256 sums, and
- * `archive.ts` the zip. `open-pack.ts` verifies the sums and opens a copy. Equal content gives equal bytes. Repeating
- * the runs is left to `experiments/checks/reproduce/`.
+ * `archive.ts` the zip. `open-pack.ts` verifies the sums and opens a copy, and `consent.ts` guards the code in
+ * it. Equal content gives equal bytes. Repeating the runs is left to `experiments/checks/reproduce/`.
  * @module
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
-import { strToU8 } from 'fflate'
+import { strFromU8, strToU8 } from 'fflate'
 import { outdatedFiles } from '../outdated-files.ts'
 import { readSomeRecords, readSummary } from '../csv/files/read-tables.ts'
 import { commandLine, settingWords } from '../command-line.ts'
@@ -17,14 +17,10 @@ import { measuredFile } from '../csv/measured.ts'
 import { AnalysisError, fileError } from '../errors.ts'
 import { toJson } from '../json.ts'
 import { type Manifest, readManifest } from '../manifest.ts'
-import { checksumsFile, checksumsOf } from './checksums.ts'
+import { checksumsOf } from './checksums.ts'
 import { type FigureCost, packReadme } from './pack-readme.ts'
 import { bytesOf, type Files, zipFiles } from './archive.ts'
-
-/** Name and version of the pack's format. */
-export const packSchema = 'meanwhile/pack@1'
-/** Path of the description of a pack inside it. */
-export const packFile = 'pack.json'
+import { checksumsFile, packFile, packSchema } from './layout.ts'
 
 const required = ['manifest.json', 'runs.csv', 'summary.csv']
 
@@ -57,13 +53,16 @@ export interface PackInput {
   readonly contents: readonly (readonly [path: string, what: string])[]
   /** Minutes of one core that all runs take. */
   readonly minutes: number
+  /** The environment variables that the runs need, and that it leaves out. */
+  readonly credentials?: readonly string[]
 }
 
 /**
  * A zip with all that a reader needs to check the results of a study: equal content gives equal bytes.
  * @throws AnalysisError when the results are broken or incomplete.
  */
-export function makePack({ results, study, program, extra, contents, minutes }: PackInput): Uint8Array {
+export function makePack(input: PackInput): Uint8Array {
+  const { results, study, program, extra, contents, minutes, credentials = [] } = input
   const manifest = readManifest(results)
   // Read for their checks: a pack of broken results helps nobody.
   readSomeRecords(join(results, 'runs.csv'), manifest.study)
@@ -76,10 +75,10 @@ export function makePack({ results, study, program, extra, contents, minutes }: 
   for (const [name] of more) files.set(`results/${name}`, bytesOf(join(results, name)))
   const outdated = outdatedFiles(results)
   const charts = pathsBelow(results, 'charts').filter((path) => !outdated.includes(path))
-  const inputs = pathsBelow(results, 'inputs')
+  const inputs = inputsOf(results, '')
   const ofVariants = (manifest.study.variants ?? []).flatMap(({ folder }) => [
     ...required.map((name) => `${folder}/${name}`),
-    ...pathsBelow(results, `${folder}/inputs`),
+    ...inputsOf(results, `${folder}/`),
   ])
   for (const path of [...charts, ...inputs, ...ofVariants]) files.set(`results/${path}`, bytesOf(join(results, path)))
   const figures = figuresOf(manifest, charts, results)
@@ -103,7 +102,10 @@ export function makePack({ results, study, program, extra, contents, minutes }: 
   ] as const
   const allocation = files.has('results/allocation.json') ? ['--allocation', 'results/allocation.json'] : []
   const command = commandLine(['meanwhile', 'sweep', study, ...settings, ...allocation, '--out', 'again'])
-  files.set('README.md', strToU8(packReadme({ manifest, figures, minutes, command, program, contents: described })))
+  files.set(
+    'README.md',
+    strToU8(packReadme({ manifest, figures, minutes, command, program, credentials, contents: described })),
+  )
   files.set(packFile, strToU8(`${toJson(description(manifest, figures, minutes, command))}\n`))
   files.set(checksumsFile, strToU8(checksumsOf(files)))
   const folder = packName(manifest.study.name)
@@ -128,6 +130,27 @@ function description(manifest: Manifest, figures: readonly FigureCost[], minutes
     minutes,
     figures: figures.map((figure) => ({ ...figure, command, minutes })),
   }
+}
+
+/**
+ * The input files that the runs in a folder have used. Their folder may hold those of earlier sweeps, and the user's own.
+ * @param folder empty, or that of a variant with a slash
+ * @throws AnalysisError when one is missing
+ */
+function inputsOf(results: string, folder: string): string[] {
+  const { study, design } = readManifest(join(results, folder))
+  if (study.variants !== undefined) return []
+  const values = JSON.stringify([study.factors, design]) + strFromU8(bytesOf(join(results, folder, 'runs.csv')))
+  const program = `${folder}inputs/${study.model.replace('/', '.')}.model.mjs@`
+  const hashes = new Set(values.match(/@[0-9a-f]{16}(?<!\$\w+@\w+)/g))
+  const paths = pathsBelow(results, `${folder}inputs`).filter(
+    (path) => path.startsWith(program) || hashes.has(path.slice(-17)),
+  )
+  const missing = [...hashes].find((hash) => !paths.some((path) => path.endsWith(hash)))
+  if (missing === undefined) return paths
+  throw new AnalysisError(
+    `${join(results, folder, 'inputs')} lacks the file that ends in ${missing}. Sweep the study again to restore it.`,
+  )
 }
 
 function pathsBelow(results: string, folder: string): string[] {

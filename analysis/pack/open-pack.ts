@@ -4,8 +4,8 @@ import { strFromU8 } from 'fflate'
 import { AnalysisError } from '../errors.ts'
 import { fromJson } from '../json.ts'
 import { scratchFolder } from '../scratch-folder.ts'
-import { checkSums, checksumsFile, listedFiles, sha256 } from './checksums.ts'
-import { packFile, packSchema } from './make-pack.ts'
+import { checkSums, listedFiles, sha256 } from './checksums.ts'
+import { checksumsFile, packFile, packSchema } from './layout.ts'
 import { bytesOf, type Files, refuseLeaving, unzipFiles } from './archive.ts'
 
 /**
@@ -37,11 +37,12 @@ export function packFolderIn(folder: string): string | undefined {
 /**
  * Opens a pack: the zip, or the folder that it was unpacked into. What has come to lie beside its files there, such as installed
  * packages and new results, is left alone: a copy is opened, of what was packed.
+ * @param zip its bytes, if it is not yet written
  * @throws AnalysisError when it is no pack, broken, or changed since it was packed.
  */
-export function openPack(path: string): OpenPack {
-  const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false
-  const files = isFolder ? packedFiles(path) : withoutTopFolder(unzipFiles(bytesOf(path), path), path)
+export function openPack(path: string, zip?: Uint8Array): OpenPack {
+  const isFolder = zip === undefined && (statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false)
+  const files = isFolder ? packedFiles(path) : withoutTopFolder(unzipFiles(zip ?? bytesOf(path), path), path)
   const checked = checkPack(files, path)
   const { path: folder, ...disposal } = scratchFolder('pack')
   for (const [name, bytes] of files) {

@@ -19,6 +19,8 @@ export interface ReadmeInput {
   readonly command: string
   /** Path of the package of Meanwhile in the pack. */
   readonly program: string
+  /** The environment variables that the runs need, and that the pack leaves out. */
+  readonly credentials: readonly string[]
   /** Other paths inside the pack, with what they are. */
   readonly contents: readonly (readonly [path: string, what: string])[]
 }
@@ -29,7 +31,8 @@ export function minutesText(minutes: number): string {
 }
 
 /** The README of a pack: what is in it, and which command makes which figure in how many minutes. */
-export function packReadme({ manifest, figures, minutes, command, program, contents }: ReadmeInput): string {
+export function packReadme(input: ReadmeInput): string {
+  const { manifest, figures, minutes, command, program, credentials, contents } = input
   const { version, node, code, design } = manifest
   const { name, title, seed } = manifest.study
   const time = minutesText(minutes)
@@ -38,6 +41,10 @@ export function packReadme({ manifest, figures, minutes, command, program, conte
   const ofCode = manifest.study.parts?.some(({ kind }) => kind === 'code')
     ? '\nThe system runs code. `reproduce` uses its bundle in `results/inputs/`; this command bundles it again, so first install the\npackages that it imports (`npm ci`, if the pack has a `package-lock.json`).'
     : ''
+  const ofCredentials =
+    credentials.length === 0
+      ? ''
+      : `\nThe pack has no credentials, so first set these environment variables: ${credentials.join(', ')}.`
   const rows = figures.map(
     (figure) =>
       `| ${cell(figure.title)} | ${figure.files.map((file) => `\`${file}\``).join('<br>')} | \`${command}\` | ${time} |`,
@@ -56,6 +63,7 @@ npm install --global ./${program}
 \`\`\`
 
 puts the command \`meanwhile\` on the path. (To skip the installation, use \`npx --package=./${program} meanwhile\` instead.)
+That copy is code from the author of this pack. If you do not trust it, install Meanwhile ${version} yourself.
 
 ## Check it
 
@@ -66,6 +74,7 @@ meanwhile reproduce . --sample 5%
 repeats a sample of the runs, checks that events and numbers are identical to the last digit, redraws every figure
 and prints a table of verdicts. \`--sample 100%\` repeats all runs (${time} min on one core).
 \`sha256sum -c SHA256SUMS\` checks the files themselves; additional files are ignored.
+If the runs need code of the author, \`reproduce\` asks before it runs any; in a script, add \`--trust\`.${ofCredentials}
 
 ## Figures
 

@@ -117,6 +117,12 @@ describe('a pack', () => {
   it('opens from a folder in which others have worked, and that another program has unpacked', () => {
     mkdirSync(join(folder, 'inputs'))
     writeFileSync(join(folder, 'inputs', 'März.csv-x@0123456789abcdef'), '1\n')
+    writeFileSync(join(folder, 'inputs', 'access.log'), 'read by no run')
+    const records = sampleRuns().map((run) => ({
+      ...run,
+      parameters: { ...run.parameters, log: 'März.csv-x@0123456789abcdef' },
+    }))
+    writeManifest(folder, buildManifest({ command: 'test', version: '1.2', study, records }))
     const place = join(folder, 'downloads')
     for (const [path, bytes] of unzipFiles(pack(), 'a.zip')) {
       const file = join(place, path.replace('März', 'Ma\u0308rz'))

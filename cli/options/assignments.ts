@@ -1,3 +1,5 @@
+import { withoutCredentials } from '../../runtime/box/hidden-values.ts'
+
 /** Reads what stands behind `--set`, or another option like it: `servers=12` and the like. */
 export function assignments(set: readonly string[], option = '--set'): Record<string, string> {
   const values = new Map<string, string>()
@@ -9,5 +11,6 @@ export function assignments(set: readonly string[], option = '--set'): Record<st
       throw new Error(`${option} ${text}: ${name} is already set to ${values.get(name)}; give it once.`)
     values.set(name, text.slice(equals + 1))
   }
-  return Object.fromEntries(values)
+  // Results record their settings.
+  return option === '--set' ? withoutCredentials(Object.fromEntries(values)) : Object.fromEntries(values)
 }

@@ -10,5 +10,8 @@ export interface OwnFile {
 /** Where the server lists them, as the default export of a module. */
 export const ownList = 'own.js'
 
+/** Where the server has the whole texts of its links, which leave out code and `env`. */
+export const ownTexts = 'own-texts.js'
+
 /** Where the server has one of them. */
 export const placeOfOwn = ({ file }: OwnFile): string => `own-${file.slice(file.lastIndexOf('@') + 1)}.js`

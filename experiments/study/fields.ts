@@ -111,7 +111,7 @@ function isOwnName(root: Place, name: string): boolean {
 }
 
 /** The dotted words in the expressions of a study, and in the header of its design file. */
-function namesRead(root: Place, readText: TextReader): string[] {
+export function namesRead(root: Place, readText: TextReader): string[] {
   const file = [root.at('design').value, root.at('design', 'file').value].find((one) => /\.\w+$/.test(String(one)))
   const header = typeof file === 'string' ? readText(file)?.match(/^[^#\n].*/m)?.[0] : undefined
   const expressions = JSON.stringify(

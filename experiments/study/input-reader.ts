@@ -22,6 +22,8 @@ export interface TextReader {
   (path: string): string | undefined
   /** The texts of the files that a path stands for, in chunks: a log may be too large for one text. */
   readonly parts?: (path: string) => readonly LogText[] | undefined
+  /** Wraps the reader of its files, to record what that finds or to add to it. */
+  readonly around?: (reader: FileReader) => FileReader
 }
 
 /**
@@ -31,6 +33,11 @@ export interface TextReader {
  * @param logs what the user says of logs
  */
 export function inputReader(text: TextReader, logs: LogOptions = {}, find: typeof findLog = findLog): FileReader {
+  const reader = readerOfTexts(text, logs, find)
+  return text.around?.(reader) ?? reader
+}
+
+function readerOfTexts(text: TextReader, logs: LogOptions, find: typeof findLog): FileReader {
   return {
     text,
     sites: (given, kind) => sitesOnce(given, kind, text),

@@ -3,14 +3,20 @@ import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
 /** The prefixes of a study in the address of the explorer: one to run it, and one to open it for drawing. */
 const marks = { study: '#study=', drawing: '#draw=' }
 
+/** The whole text of each link that leaves something out, where this process or page has it. */
+export const wholeTexts = new Map<string, string>()
+
 /**
  * The part of an address that holds a study, so that a link brings all of it back.
  * @param study the content of a study file, or its text, which keeps the comments
+ * @param whole the text that the link stands for here, if that has more
  */
-export function linkTo(study: object | string, opens: keyof typeof marks = 'study'): string {
+export function linkTo(study: object | string, opens: keyof typeof marks = 'study', whole?: string): string {
   const bytes = deflateSync(strToU8(typeof study === 'string' ? study : JSON.stringify(study)), { level: 9 })
   const text = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
-  return marks[opens] + text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+  const link = marks[opens] + text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+  if (whole !== undefined && whole !== study) wholeTexts.set(link, whole)
+  return link
 }
 
 /**
@@ -20,8 +26,10 @@ export function linkTo(study: object | string, opens: keyof typeof marks = 'stud
 export function textInLink(hash: string, opens: keyof typeof marks = 'study'): string | undefined {
   const mark = marks[opens]
   if (!hash.startsWith(mark)) return undefined
+  const link = hash.split('?', 1)[0]!
+  if (wholeTexts.has(link)) return wholeTexts.get(link)
   try {
-    const text = atob(hash.slice(mark.length).split('?', 1)[0]!.replaceAll('-', '+').replaceAll('_', '/'))
+    const text = atob(link.slice(mark.length).replaceAll('-', '+').replaceAll('_', '/'))
     return strFromU8(inflateSync(Uint8Array.from(text, (letter) => letter.charCodeAt(0))))
   } catch {
     return undefined

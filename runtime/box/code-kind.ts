@@ -10,6 +10,7 @@ import station, { type Station } from '../../models/parts/station/part.ts'
 import { cpuMetrics, cpuParameters, cpuSigns, statesExtension } from '../../models/parts/station/extension.ts'
 import { copyLimits } from '../../models/parts/station/endpoint-flow.ts'
 import { expectation } from './expectation.ts'
+import { isHidden, orFromEnvironment, withoutCredential } from './hidden-values.ts'
 import { requestMix, requestSequence } from './requests.ts'
 
 export const parameters = {
@@ -61,13 +62,15 @@ const { cpuUsage, throttled, throttledWait } = cpuMetrics
 export type Options = PartOptions<typeof parameters & { cpu: typeof cpu }> & Connections
 
 /** An environment variable. Numbers stay numbers, so that a range of them can be varied. */
-function variable(name: string, usual: PlainValue): Parameter {
+function variable(name: string, usual: PlainValue, hidesCredentials: boolean): Parameter {
   const expects = 'text, a number, true or false'
   const parse = (input: unknown): PlainValue => {
-    if (typeof input === 'string')
-      return typeof usual === 'number' && String(Number(input)) === input ? Number(input) : input
-    if (typeof input === 'boolean' || Number.isFinite(input)) return input as PlainValue
-    throw new ValueProblem(input, expects)
+    if (isHidden(input)) return orFromEnvironment(input)
+    if (typeof input !== 'string' && typeof input !== 'boolean' && !Number.isFinite(input))
+      throw new ValueProblem(input, expects)
+    const isNumber = (typeof usual === 'number' || isHidden(usual)) && String(Number(input)) === input
+    const value = isNumber ? Number(input) : (input as PlainValue)
+    return hidesCredentials ? withoutCredential(name, value) : value
   }
   const kind = typeof usual !== 'number' ? 'text' : Number.isInteger(usual) ? 'integer' : 'real'
   const options = { doc: `Environment variable ${name} of the code.`, default: usual, unit: kind === 'text' ? '' : '1' }
@@ -82,14 +85,19 @@ function cannotRun(): never {
  * The parameters and metrics of a box: a part of a system that runs the user's code, one process per copy. This
  * imports nothing from Node, so that a web page and the schema of study files can use it.
  * @param make makes one copy; without it the kind only describes the box
+ * @param constants see `CodeBox.constants`
  */
 export function codeKind(
   boxName: string,
   file: string,
   env: Readonly<Record<string, PlainValue>> = {},
   make: (sim: Simulation, options: Options) => Station = cannotRun,
+  constants: readonly string[] = [],
 ): PartKind {
-  const variables = Object.entries(env).map(([name, usual]) => [`env.${name}`, variable(name, usual)])
+  const variables = Object.entries(env).map(([name, usual]) => [
+    `env.${name}`,
+    variable(name, usual, constants.includes(name)),
+  ])
   const withVariables = { ...parameters, ...(Object.fromEntries(variables) as object) }
   const signs = { utilisation: { above: 0.98, says: 'the event loop is always busy' } }
   return definePart({

@@ -4,7 +4,7 @@
  * `work`. The answers to the code's calls take that server too, for `workPerCall`. start-code.ts evaluates the bundle
  * with simulated globals, and handlers.ts turns a job into a call of an exported function or a request to a server.
  * clients.ts makes the requests of clients, as requests.ts and expectation.ts read them from the study. findings.ts
- * collects remarks for the end of the run.
+ * collects remarks for the end of the run, and hidden-values.ts keeps the values of `env` out of the results.
  *
  * Invariant: each copy, and each restart after a crash, evaluates the bundle anew. The code itself takes no simulated
  * time. A `Runner` (runner.ts) replaces start-code.ts when the code runs in real time.
@@ -28,6 +28,7 @@ import { addDatabases } from '../protocols/postgres/pglite/database.ts'
 import type { SqlSetting } from '../protocols/postgres/pglite/snapshot.ts'
 import { codeKind, type Options, parameters } from './code-kind.ts'
 import { CodeService } from './code-service.ts'
+import { revealed } from './hidden-values.ts'
 import { type BoxSetting, runners } from './runner.ts'
 
 /** A box of a system that runs the user's code, as plain data. */
@@ -39,11 +40,27 @@ export interface CodeBox {
   readonly run?: string | undefined
   /** Environment variables; each is a parameter, such as `checkout.env.RETRIES`. */
   readonly env?: Readonly<Record<string, PlainValue>> | undefined
+  /** The variables that are no factors. A credential that one of them is set to is hidden. */
+  readonly constants?: readonly string[] | undefined
+  /** The variables that hold files with credentials, in base64, by the paths of these files in the bundle. */
+  readonly secretFiles?: Readonly<Record<string, string>> | undefined
   /** Names of the parts that it calls, by the host names in the code. */
   readonly hosts?: Readonly<Record<string, string>> | undefined
   readonly respond?: AnswerTable | undefined
   /** The `sql` of the PostgreSQL that it reaches through each called part. */
   readonly databases?: Readonly<Record<string, SqlSetting>> | undefined
+}
+
+const wholeBundles = new WeakMap<CodeBundle, CodeBundle>()
+
+/** The bundle of a box with all its files. It is made once, since it is compiled by its identity. */
+function withSecretFiles({ bundle, env, secretFiles }: CodeBox): CodeBundle {
+  if (secretFiles === undefined) return bundle
+  if (!wholeBundles.has(bundle)) {
+    const files = Object.entries(secretFiles).map(([path, name]) => [path, revealed(env![name])])
+    wholeBundles.set(bundle, { ...bundle, files: { ...bundle.files, ...Object.fromEntries(files) } })
+  }
+  return wholeBundles.get(bundle)!
 }
 
 /** One copy of a box: a station with one server, the event loop, which hands each job to the code when its work is done. */
@@ -64,12 +81,12 @@ const copyOn = (Base: typeof Station) =>
       const { name, classes, byClass, calls: called = [] } = options
       const p = readOptions(name, parameters, options)
       const ofClasses = readByClass(parameters, options)
-      const variables = Object.keys(box.env ?? {}).map((key) => [key, String(Reflect.get(options, `env.${key}`))])
+      const variables = Object.keys(box.env ?? {}).map((key) => [key, revealed(Reflect.get(options, `env.${key}`))])
       const { databases = {} } = box
       addDatabases(sim, databases)
       const loop = new EventLoop(sim)
       const setting: BoxSetting = {
-        bundle: box.bundle,
+        bundle: withSecretFiles(box),
         run: box.run,
         databases,
         env: Object.fromEntries(variables),
@@ -212,5 +229,6 @@ export function codePart(box: CodeBox): PartKind {
     box.bundle.entry,
     box.env,
     (sim, options) => new (options.cpu === undefined ? PlainCopy : LimitedCopy)(sim, box, options),
+    box.constants,
   )
 }

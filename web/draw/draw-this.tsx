@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks'
 import { baseOf } from '../../experiments/explorer/view-link.ts'
-import { linkTo } from '../../experiments/study/study-link.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'
 
@@ -16,7 +15,8 @@ export function DrawThis({ study, content }: DrawThisProps) {
   const [origin] = useState(baseOf(location.hash))
   const open = async (): Promise<void> => {
     const { textToDraw } = await import('./text-to-draw.ts')
-    location.hash = linkTo(await textToDraw(origin, content, study.model), 'drawing')
+    const { linkWithoutCode } = await import('../../experiments/study/text/shared-text.ts')
+    location.hash = linkWithoutCode(await textToDraw(origin, content, study.model), 'drawing')
   }
   return (
     <button type="button" onClick={() => void open()}>

@@ -10,7 +10,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { RefObject } from 'preact'
 import type { View } from '../../experiments/explorer/view-link.ts'
-import { linkTo } from '../../experiments/study/study-link.ts'
+import { linkWithoutCode } from '../../experiments/study/text/shared-text.ts'
 import { faultsIn, withDurationsTimes } from './edit-faults.ts'
 import { hasServiceKeys } from '../../models/framework/model/has-services.ts'
 import type { PlainValue } from '../../models/framework/parameters/parameter.ts'
@@ -105,7 +105,7 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
         <Heading drawing={drawing} />
         <p role="status">
           The editor cannot draw services, zones and rollouts: change the text, and{' '}
-          <a href={linkTo(text)}>run it on a page of its own</a>.
+          <a href={linkWithoutCode(text)}>run it on a page of its own</a>.
         </p>
         {pane}
       </article>

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { linkToView, type View } from '../../experiments/explorer/view-link.ts'
-import { linkTo, textInLink } from '../../experiments/study/study-link.ts'
+import { textInLink } from '../../experiments/study/study-link.ts'
+import { linkWithoutCode } from '../../experiments/study/text/shared-text.ts'
 import { partKinds } from '../../models/parts/index.ts'
 import { followInAddress } from '../address.ts'
 import type { Content } from '../catalogue.ts'
@@ -29,9 +30,13 @@ export interface Drawing {
 /** Begins with what an address holds, or with the last drawing; the address and the browser's storage follow each change. */
 export function useDrawing(given: string | undefined, opened: View | undefined): Drawing {
   const [last] = useState(lastDrawing)
-  const sheet = useSheet(given ?? last ?? beginning, keepDrawing)
+  // After a reload, only the last drawing has the code that the address leaves out.
+  const [first] = useState(() =>
+    given === undefined || linkWithoutCode(given) === linkWithoutCode(last ?? '') ? (last ?? beginning) : given,
+  )
+  const sheet = useSheet(first, keepDrawing)
   const [view, setView] = useState<View>(opened ?? { set: {} })
-  const base = useMemo(() => linkTo(sheet.text, 'drawing'), [sheet.text])
+  const base = useMemo(() => linkWithoutCode(sheet.text, 'drawing'), [sheet.text])
   const link = linkToView(base, view)
   const followed = useRef(link)
   useEffect(() => {

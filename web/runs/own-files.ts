@@ -2,7 +2,8 @@
 // the page can choose among them by name, and can load nothing else, so no link brings code.
 
 import { RandomStream, type Simulation } from '../../engine/index.ts'
-import { type OwnFile, ownList, placeOfOwn } from '../../experiments/explorer/own-file.ts'
+import { type OwnFile, ownList, ownTexts, placeOfOwn } from '../../experiments/explorer/own-file.ts'
+import { wholeTexts } from '../../experiments/study/study-link.ts'
 import { type Exports, freshModel, type Program } from '../../models/framework/model/program.ts'
 import type { PolicyCall } from '../../models/framework/model/policy/start.ts'
 import type { PartKind } from '../../models/framework/systems/parts/part.ts'
@@ -11,6 +12,11 @@ import type { PolicySource } from '../../models/framework/model/with-policies.ts
 
 const served = async <T>(place: string): Promise<T> =>
   ((await import(/* @vite-ignore */ new URL(place, location.href).href)) as { default: T }).default
+
+/** Asks the server for what its link leaves out. A published site has nothing. */
+export async function loadWholeTexts(): Promise<void> {
+  for (const [link, text] of await served<[string, string][]>(ownTexts).catch(() => [])) wholeTexts.set(link, text)
+}
 
 /** A program with an `await` at its top level is evaluated only once on a page. */
 async function programOf(own: OwnFile): Promise<Program> {

@@ -1,5 +1,6 @@
 import { linkTo, readLink } from '../../experiments/study/study-link.ts'
 import { ownParts } from '../../experiments/study/study.ts'
+import { linkWithoutCode } from '../../experiments/study/text/shared-text.ts'
 import { hasServiceKeys } from '../../models/framework/model/has-services.ts'
 import { studyOfText } from '../runs/library.ts'
 
@@ -15,13 +16,13 @@ export async function addressOfFile(file: File): Promise<string> {
   const text = await file.text()
   const study = await studyOfText(file.name, text).catch((error: Error) => error)
   // The editor cannot draw services.
-  if ('model' in study && hasServiceKeys(study.model)) return linkTo(text)
+  if ('model' in study && hasServiceKeys(study.model)) return linkWithoutCode(text)
   const content = await readLink(linkTo(text))
   if (content === undefined && /^system:/m.test(text)) throw study
-  if (content !== undefined && 'variants' in content) return linkTo(text)
+  if (content !== undefined && 'variants' in content) return linkWithoutCode(text)
   // Nor can it draw the user's parts.
   if (content !== undefined && 'system' in content)
-    return linkTo(text, ownParts(Object(content.system)).length === 0 ? 'drawing' : 'study')
-  if (content !== undefined && 'model' in content) return linkTo(text)
+    return linkWithoutCode(text, ownParts(Object(content.system)).length === 0 ? 'drawing' : 'study')
+  if (content !== undefined && 'model' in content) return linkWithoutCode(text)
   throw new Error(`${file.name} is not a study file: expected valid YAML with the key "system" or "model".`)
 }

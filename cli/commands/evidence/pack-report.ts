@@ -10,7 +10,19 @@ import { compareEstimates } from '../../../analysis/compare/compare-estimates.ts
 import { readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { hasManifest, readManifest } from '../../../analysis/manifest.ts'
-import type { Files } from '../../../analysis/pack/archive.ts'
+import { type Files, unzipFiles } from '../../../analysis/pack/archive.ts'
+import { packOfResults, trustPackOf } from '../../../analysis/pack/consent.ts'
+import { openPack } from '../../../analysis/pack/open-pack.ts'
+import { threadExecutor } from '../../../experiments/run/executor/threads.ts'
+import {
+  hiddenOfRuns,
+  isPublic,
+  manifestsOf,
+  refuseCredentials,
+  variableFiles,
+} from '../../../experiments/checks/reproduce/pack-variables.ts'
+import { checkRunnable, differencesOf, reproduce } from '../../../experiments/checks/reproduce/reproduce.ts'
+import { namesInEnvironment, variableOf } from '../../../runtime/box/hidden-values.ts'
 import { makePack, packName } from '../../../analysis/pack/make-pack.ts'
 import { minutesText } from '../../../analysis/pack/pack-readme.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
@@ -40,6 +52,8 @@ export async function packAndReport(folder: string, options: PackOptions): Promi
     throw new Error(
       `${folder} was measured in real time (--real), and a pack holds results that can be reproduced byte for byte. Name this folder under "measured" in the study, sweep it without --real, and pack those results.`,
     )
+  // Reading the study runs its code too.
+  if (packOfResults(folder) !== undefined) await checkRunnable(folder, readManifest(folder))
   const study = await studyOf(folder, options.study)
   if (existsSync(join(folder, 'runs.csv'))) return await packFolder(folder, study, options)
   using scratch = scratchFolder('pack')
@@ -78,6 +92,7 @@ async function packFolder(
 ): Promise<void> {
   const manifest = readManifest(results)
   const hadCost = existsSync(join(results, costFile))
+  await checkRunnable(results, manifest)
   const minutes = await runMinutes(results)
   const around = surroundingsOf(sources.study)
   if (around.program === undefined && isBundleOutdated())
@@ -88,21 +103,31 @@ async function packFolder(
   if (around.program === undefined) buildMissingExplorer()
   const program = around.program ?? ownPackage()
   const allocation = allocationOf(results, sources)
-  const extra = new Map([[program.name, program.bytes], ...around.files, ...sources.files, ...allocation])
+  const hidden = [...new Set(manifestsOf(results).flatMap(([, one]) => hiddenOfRuns(one)))]
+  const credentials = namesInEnvironment(hidden.filter((one) => !isPublic(one)))
+  const added = [...allocation, ...variableFiles(results)]
+  const extra = new Map([[program.name, program.bytes], ...around.files, ...sources.files, ...added])
   const contents = [
     ...[...allocation.keys()].map((path) => [path, 'number of replications of each design point'] as const),
     ...sources.contents.filter(([path]) => !around.files.has(path)),
     ...around.contents,
   ]
-  const bytes = makePack({ results, study: sources.name, program: program.name, extra, contents, minutes })
+  const bytes = makePack({ results, study: sources.name, program: program.name, extra, contents, minutes, credentials })
+  refuseCredentials(results, unzipFiles(bytes, 'The pack'), sources.credentials)
+  await checkPack(bytes, results)
   const out = options.out ?? `${packName(manifest.study.name)}.zip`
   writeWholeFile(out, bytes)
   print(
     `${out}: ${Math.ceil(bytes.length / 1024)} KiB, ${manifest.design.runs} runs, ${many(manifest.study.charts.length, 'figure')}`,
   )
   print(
-    `All runs take ${minutesText(minutes)} min on one core${hadCost || scratch ? '' : ` (saved in ${join(results, costFile)})`}.`,
+    `All runs take ${minutesText(minutes)} min on one core${hadCost || scratch || !existsSync(join(results, costFile)) ? '' : ` (saved in ${join(results, costFile)})`}.`,
   )
+  const variables = [...new Set(hidden.filter(isPublic).map(variableOf))]
+  const taken = [...sources.taken, ...(variables.length > 0 ? [`under "env", the values of ${list(variables)}`] : [])]
+  if (taken.length > 0) print(['Besides the study and its results, it has:', ...taken].join('\n  '))
+  if (credentials.length > 0)
+    print(`It leaves out the credentials ${list(credentials)}, which reproduce takes from its environment.`)
   const outdated = outdatedFiles(results).filter((path) => path.startsWith('charts/'))
   if (outdated.length > 0)
     warn(
@@ -113,6 +138,24 @@ async function packFolder(
   if (manifest.version !== packageVersion())
     warn(`the results were produced by version ${manifest.version}; this is ${packageVersion()}.`)
   if (!extra.has('package-lock.json')) warn('no package-lock.json found, so the pack does not record package versions.')
+}
+
+/**
+ * Opens a new pack and reproduces it, as its readers will.
+ * @throws if it differs, although this code has made the results
+ */
+async function checkPack(bytes: Uint8Array, results: string): Promise<void> {
+  using pack = openPack(results, bytes)
+  trustPackOf(pack.results)
+  const executor = threadExecutor({ jobs: 1, ownsProcess: true })
+  const checked = await reproduce(pack.results, { sample: { runs: 3 }, salt: 'reproduce', executor })
+  const [first] = differencesOf(checked!)
+  if (first === undefined) return
+  if (checked!.sameCode && checked!.manifest.version === packageVersion())
+    throw new Error(
+      `${results} does not reproduce, so no pack was written: ${first}. Sweep the study again to rewrite its files.`,
+    )
+  warn(`other code has made ${results}, and this copy of Meanwhile does not reproduce it: ${first}.`)
 }
 
 /**

@@ -2,10 +2,10 @@ import { outputFile } from '../../options/options.ts'
 import type { Command } from '../../options/command.ts'
 import { resultsFolder } from '../results/open-results.ts'
 import type { PackOptions } from './pack-report.ts'
+import { withTrust } from './trust.ts'
 
 export function addPack(program: Command): void {
-  program
-    .command('pack')
+  withTrust(program.command('pack'))
     .argument('<results>', 'results folder, or the study whose results are in results/<study>')
     .description(
       'archive the results, the study and software versions in a zip file that others can verify with meanwhile reproduce',
@@ -16,6 +16,7 @@ export function addPack(program: Command): void {
       'after',
       '\nThe zip contains README.md (the command and run time of each figure), study.yaml, the results and charts, the model\n' +
         'source, package.json, package-lock.json and the SHA-256 of every file. The same content gives the same bytes.\n' +
+        'Of data files it has only the columns that the study reads, and it has no credentials. It is reproduced once.\n' +
         'Published results have no runs.csv, so all their runs are repeated. Run time is measured once, by repeating a few\n' +
         'runs, and saved in cost.json in the results folder.',
     )

@@ -5,7 +5,13 @@ import { openPack, type OpenPack, packFolderIn } from '../../../analysis/pack/op
 import { resultsFolders } from '../../../analysis/query/results-folders.ts'
 import { savedTables } from '../../../experiments/run/store/tables-of-study.ts'
 import { threadExecutor } from '../../../experiments/run/executor/threads.ts'
-import { NotSimulated, reproduce, type Reproduction } from '../../../experiments/checks/reproduce/reproduce.ts'
+import {
+  checkRunnable,
+  differencesOf,
+  NotSimulated,
+  reproduce,
+  type Reproduction,
+} from '../../../experiments/checks/reproduce/reproduce.ts'
 import { parseSample, sampleOf, type SampleSize } from '../../../experiments/study/design/sample.ts'
 import { packageVersion } from '../../../models/framework/package-root.ts'
 import type { ThreadOptions } from '../../options/options.ts'
@@ -32,6 +38,7 @@ export async function reproduceAndReport(target: string, options: ReproduceComma
   const studies = parseSample(options.studies, '--studies')
   const packed = statSync(target).isFile() ? target : packFolderIn(target)
   using pack = packed === undefined ? undefined : openPack(packed)
+  if (pack !== undefined) await checkRunnable(pack.results, readManifest(pack.results))
   const all = pack === undefined ? ((await savedTables(target)) ? [target] : resultsFolders(target)) : [pack.results]
   const folders = sampleOf(all, studies, options.salt).map((position) => all[position]!)
   const outcomes = await interruptible((signal) => reproduceAll(folders, { ...options, sample }, signal))
@@ -118,17 +125,11 @@ function studyTable(done: readonly Reproduction[]): string {
 }
 
 function differences(done: readonly Reproduction[]): string {
-  const lines = done.flatMap(({ manifest, different, summary, charts }) => {
-    const all = [
-      ...different,
-      ...summary.different.map((text) => `summary: ${text}`),
-      ...charts
-        .filter((chart) => chart.different.length > 0)
-        .map((chart) => `chart ${chart.id}: ${chart.different.join(', ')}`),
-    ]
+  const lines = done.flatMap((one) => {
+    const all = differencesOf(one)
     if (all.length === 0) return []
     const more = all.length > listed ? [`  ... and ${all.length - listed} more`] : []
-    return [`${manifest.study.name}:`, ...all.slice(0, listed).map((text) => `  ${text}`), ...more]
+    return [`${one.manifest.study.name}:`, ...all.slice(0, listed).map((text) => `  ${text}`), ...more]
   })
   return lines.length === 0 ? '' : `${lines.join('\n')}\n`
 }

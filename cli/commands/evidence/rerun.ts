@@ -4,10 +4,10 @@ import type { FoundRun } from '../../../experiments/run/store/find-run.ts'
 import type { Command } from '../../options/command.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
 import { exitCodes, note, printCsv } from '../../terminal/terminal.ts'
+import { withTrust } from './trust.ts'
 
 export function addRerun(program: Command): void {
-  program
-    .command('rerun')
+  withTrust(program.command('rerun'))
     .argument('<run>', 'run id (first column of runs.csv), or a prefix of it')
     .description('repeat one run of a study, print its CSV row and check that it matches the saved row')
     .option('--results <folder...>', 'folders to search for the run', ['results'])

@@ -14,6 +14,7 @@ import { isModule } from '../../../experiments/study/files/module.ts'
 import { isJson, linkTo, readLink, textInLink } from '../../../experiments/study/study-link.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import { changedSource, Place } from '../../../experiments/study/text/place.ts'
+import { linkWithoutCode } from '../../../experiments/study/text/shared-text.ts'
 import { withSettings } from '../../../experiments/study/text/with-settings.ts'
 import { valueForm } from '../../../models/framework/parameters/data/input-texts.ts'
 import { hasCode } from '../../../models/framework/model/description.ts'
@@ -26,6 +27,7 @@ import { withMembers } from '../../../models/framework/parameters/mix.ts'
 import { decidedByFile } from '../../../models/framework/model/policy/policy.ts'
 import { defaultOf } from '../../../models/framework/parameters/defaults.ts'
 import { formatQuantity } from '../../../models/framework/values/quantity.ts'
+import { isHidden } from '../../../runtime/box/hidden-values.ts'
 import { warn } from '../../terminal/terminal.ts'
 import { openResults } from '../results/open-results.ts'
 import { studyFileOf } from '../study/own-folder.ts'
@@ -120,7 +122,7 @@ async function ofStudy(study: Study | VariantStudy): Promise<Shown> {
   // The page takes text for a study, and JSON for one setting of it.
   const text =
     isAsWritten && !isJson(readTextFile(file, 'study ')) ? readTextFile(file, 'study ') : stringify(JSON.parse(whole))
-  return { place: linkTo(text), own: await ownFiles(designs, file), ...(withCode && { withCode }) }
+  return { place: linkWithoutCode(text), own: await ownFiles(designs, file), ...(withCode && { withCode }) }
 }
 
 /** The keys that have functions, which JSON would drop. */
@@ -143,7 +145,7 @@ function contentOfVariants({ source, variants, description: { set = {} } }: Vari
 
 async function ofRun({ model, system, content, replication }: ShownRun): Promise<Shown> {
   return {
-    place: linkToView(linkTo(content), { set: {}, replication: replication || undefined }),
+    place: linkToView(linkWithoutCode(content), { set: {}, replication: replication || undefined }),
     own: await ownFiles([{ content, model }], system?.file),
     ...(system && hasCode(model.system) && { withCode: system }),
   }
@@ -225,7 +227,7 @@ const windowOf = ({ warmUp, horizon, terminating }: Pick<RunRecord, 'warmUp' | '
 
 /** A value that is read from a file carries `@` and a hash of the content. So do those of networks and policies. */
 const isOfDataFile = ([name, value]: [string, unknown]): boolean =>
-  /@[0-9a-f]{16}\b/.test(String(value)) && !siteKey.test(name) && decidedByFile(name) === undefined
+  /@[0-9a-f]{16}\b/.test(String(value)) && !isHidden(value) && !siteKey.test(name) && decidedByFile(name) === undefined
 
 const readsNoData = (name: string): string => `${name} is read from a file, and the explorer reads no files of data.`
 

@@ -16,6 +16,8 @@ import type { ThreadModel, ThreadReply } from '../../../experiments/explorer/thr
 import { compiledRoot } from '../../../models/framework/package-root.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import { filesOfRun } from '../../../models/framework/parameters/programs.ts'
+import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
+import { hiddenIn } from '../../../runtime/box/hidden-values.ts'
 import { hasLocalHost } from './serve-page.ts'
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void
@@ -34,7 +36,8 @@ const subjectText = ({ system, faults, defaults, zones }: Subject): string =>
 export function runForPage({ model, content, file }: Study, own: readonly OwnFile[] = []): Handler {
   const program = model.program!
   const policies = own.filter(({ kind }) => kind === 'policy')
-  const files = filesOfRun(Object.fromEntries(policies.map((one) => [one.name, one.file])), program)!
+  const hidden = hiddenIn(textOfValue(program)!).map((value) => [value, value])
+  const files = filesOfRun(Object.fromEntries([...policies.map((one) => [one.name, one.file]), ...hidden]), program)!
   const workerData: ThreadModel = { name: model.name, program, policies, files }
   // The last one in is the first out, so that the orders for a watched run come to the thread that has it.
   const idle: Worker[] = []

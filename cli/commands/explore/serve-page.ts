@@ -3,7 +3,8 @@ import { createServer, type IncomingMessage, type RequestListener, type Server }
 import type { AddressInfo } from 'node:net'
 import { extname } from 'node:path'
 import { spawn } from 'node:child_process'
-import { type OwnFile, ownList, placeOfOwn } from '../../../experiments/explorer/own-file.ts'
+import { type OwnFile, ownList, ownTexts, placeOfOwn } from '../../../experiments/explorer/own-file.ts'
+import { wholeTexts } from '../../../experiments/study/study-link.ts'
 import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
 import { asFunction, treeOf } from '../../../models/framework/user-code/edit-program.ts'
 import { ownCopy } from '../../../models/framework/user-code/import-program.ts'
@@ -72,6 +73,7 @@ export async function servePage({ port, own = [], workers, site }: Served): Prom
     throw new Error(`--port is "${port}"; expected a number from 0 to 65535, such as 8080.`)
   const modules = new Map(own.map((one) => [`/${placeOfOwn(one)}`, forPage(one)]))
   modules.set(`/${ownList}`, `export default ${JSON.stringify(own)}`)
+  modules.set(`/${ownTexts}`, `export default ${JSON.stringify([...wholeTexts])}`)
   // Only what is listed is served, whatever is asked for.
   const files = new Map(pageFiles().map((file) => [`/${file}`, file]))
   files.set('/', 'index.html')

@@ -53,7 +53,7 @@ describe('a policy in a file', () => {
     expect(read('two/summary.csv')).toBe(read('one/summary.csv'))
     expect(copy.run('pack', 'one', '-o', 'moody.zip').code).toBe(0)
     rmSync(join(copy.folder, 'moody.ts'))
-    expect(copy.run('reproduce', 'moody.zip').out).toContain('REPRODUCED')
+    expect(copy.run('reproduce', 'moody.zip', '--trust').out).toContain('REPRODUCED')
   })
 
   it('starts each run without what an earlier one has put on globalThis', async () => {

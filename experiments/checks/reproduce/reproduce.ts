@@ -3,8 +3,9 @@
  * redraws the charts, and requires exact equality. The charts of another version need only show the same numbers.
  * It only reads the results folder, and rejects real runs.
  *
- * The other files gather what a pack needs on another machine: the study's files (`study-sources.ts`), Meanwhile itself
- * (`own-package.ts`), and an estimate of the time (`run-cost.ts`).
+ * The other files gather what a pack needs on another machine: the study's files (`study-sources.ts`), what it uses of
+ * its data (`used-data.ts`), its environment variables (`pack-variables.ts`), Meanwhile itself (`own-package.ts`), and an
+ * estimate of the time (`run-cost.ts`).
  * @module
  */
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs'
@@ -30,6 +31,9 @@ import type { DesignPoint } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import { withRatioTerms } from '../../study/metrics/derived-metrics.ts'
 import { joinedRuns, joinedSummary, variantAt } from '../../../analysis/variants.ts'
+import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
+import { missingText } from '../../../runtime/box/hidden-values.ts'
+import { hiddenOfRuns, manifestsOf } from './pack-variables.ts'
 import { summaryText } from '../../../analysis/csv/summary-text.ts'
 
 /** The outcome of reproducing a results folder. */
@@ -52,6 +56,17 @@ export interface Reproduction {
   readonly charts: readonly Redrawn[]
   /** Whether everything matched. */
   readonly reproduced: boolean
+}
+
+/** All that differs, a line for each. */
+export function differencesOf({ different, summary, charts }: Reproduction): string[] {
+  return [
+    ...different,
+    ...summary.different.map((text) => `summary: ${text}`),
+    ...charts
+      .filter((chart) => chart.different.length > 0)
+      .map((chart) => `chart ${chart.id}: ${chart.different.join(', ')}`),
+  ]
 }
 
 /** Results that no run can give again to the byte. */
@@ -81,6 +96,7 @@ export interface ReproduceOptions {
 export async function reproduce(results: string, options: ReproduceOptions): Promise<Reproduction | undefined> {
   const { manifest } = (await savedTables(results)) ?? resultsOf(results)
   if (manifest.study.real) throw new NotSimulated(results)
+  await checkRunnable(results, manifest)
   const again = await (manifest.study.variants === undefined ? redo : redoVariants)(results, manifest, options)
   if (again === undefined) return undefined
   const charts = await redraw(results, manifest)
@@ -88,6 +104,17 @@ export async function reproduce(results: string, options: ReproduceOptions): Pro
   const reproduced =
     different.length === 0 && summary.different.length === 0 && charts.every((chart) => chart.different.length === 0)
   return { results, manifest, ...again, charts, reproduced }
+}
+
+/**
+ * Loads the models of some results, before any of their runs.
+ * @throws if the user does not consent to the code of a pack, or a value of an environment variable is missing
+ */
+export async function checkRunnable(results: string, manifest: Manifest): Promise<void> {
+  const all = manifestsOf(results, manifest)
+  for (const [folder, one] of all) await modelOfResults(join(results, folder), one)
+  const missing = all.flatMap(([, one]) => hiddenOfRuns(one)).filter((hidden) => textOfValue(hidden) === undefined)
+  if (missing.length > 0) throw new Error(missingText([...new Set(missing)]))
 }
 
 type Redone = Pick<Reproduction, 'runs' | 'rerun' | 'equal' | 'newlyFailed' | 'different' | 'summary'>

@@ -4,6 +4,7 @@ import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { readRecords } from '../../../analysis/csv/files/read-tables.ts'
 import { fromJson, toJson } from '../../../analysis/json.ts'
 import { readManifest } from '../../../analysis/manifest.ts'
+import { caught } from '../../../models/framework/values/value-problem.ts'
 import { recordsOf } from '../../run/executor/executor.ts'
 import { serialExecutor } from '../../run/executor/serial.ts'
 import { modelOfResults } from '../../run/store/input-files.ts'
@@ -18,21 +19,26 @@ const measured = 8
 
 /**
  * Single-core minutes for all runs of a results folder, extrapolated by event count from a few repeated runs. Measured
- * once and saved in `cost.json`.
+ * once and saved in `cost.json`, if the folder can be written.
  * @throws when the folder has no valid results, or a repeated run differs
  */
 export async function runMinutes(results: string): Promise<number> {
   const file = join(results, costFile)
-  if (existsSync(file)) {
-    const { minutes } = fromJson(readFileSync(file, 'utf8')) as { minutes?: unknown }
-    if (typeof minutes === 'number' && minutes >= 0) return minutes
-    throw new Error(`${file} has no "minutes"; delete the file, and it will be measured again.`)
-  }
+  const saved = existsSync(file) ? caught(Error, () => fromJson(readFileSync(file, 'utf8'))) : undefined
+  const { minutes: known } = Object(saved) as { minutes?: unknown }
+  if (typeof known === 'number' && known >= 0) return known
+  const minutes = await measuredMinutes(results)
+  // Only a cache: the results may be read-only.
+  if (saved === undefined)
+    caught(Error, () => writeWholeFile(file, `${toJson({ minutes, node: process.versions.node })}\n`))
+  return minutes
+}
+
+async function measuredMinutes(results: string): Promise<number> {
   const manifest = readManifest(results)
   if (manifest.study.variants !== undefined) {
     let minutes = 0
-    for (const { folder } of manifest.study.variants) minutes += await runMinutes(join(results, folder))
-    writeWholeFile(file, `${toJson({ minutes, node: process.versions.node })}\n`)
+    for (const { folder } of manifest.study.variants) minutes += await measuredMinutes(join(results, folder))
     return minutes
   }
   const records = readRecords(join(results, 'runs.csv'), manifest.study)
@@ -53,7 +59,5 @@ export async function runMinutes(results: string): Promise<number> {
     seconds += (performance.now() - start) / 1000
   }
   const total = records.reduce((sum, record) => sum + record.events, 0)
-  const minutes = events === 0 ? 0 : (seconds * total) / events / 60
-  writeWholeFile(file, `${toJson({ minutes, measuredRuns: chosen.length, node: process.versions.node })}\n`)
-  return minutes
+  return events === 0 ? 0 : (seconds * total) / events / 60
 }

@@ -16,23 +16,22 @@ function write(path: string, content: string | Uint8Array): string {
   return file
 }
 
-it('of a study beside its data are packed side by side, in the bytes that they have', async () => {
+it('of a study are the study in the bytes that it has, and extracts of its data', async () => {
   write('visits.csv', 'at\n0.5\n1\n')
   const text = 'model: queueing/mmc\ntitle: Besuche für später\nfix: { arrivalRate: trace(visits.csv at) }\n'
   const bytes = Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(text, 'utf16le')])
   const { name, files } = await sourcesOf(write('visits.yaml', bytes))
-  expect([name, [...files.keys()]]).toEqual(['study.yaml', ['study.yaml', 'visits.csv']])
+  expect([name, [...files.keys()]]).toEqual(['study.yaml', ['study.yaml', 'data-extracts.json']])
   expect(Buffer.from(files.get(name)!).equals(bytes)).toBe(true)
 })
 
-it('hold the files that a setting of the sweep names', async () => {
+it('hold the columns that a setting of the sweep names', async () => {
   write('visits.csv', 'at\n0.5\n1\n')
   const study = write('visits.yaml', 'model: queueing/mmc\ntitle: Visits\n')
-  const { files, unreachable } = await sourcesOf(study, { arrivalRate: 'trace(visits.csv at)' })
-  expect([...files.keys()]).toEqual(['study.yaml', 'visits.csv'])
-  expect(unreachable).toEqual([])
-  const absolute = await sourcesOf(study, { arrivalRate: `trace(${join(folder, 'visits.csv')} at)` })
-  expect(absolute.unreachable).toEqual([join(folder, 'visits.csv')])
+  for (const path of ['visits.csv', join(folder, 'visits.csv')]) {
+    const { taken, unreachable } = await sourcesOf(study, { arrivalRate: `trace(${path} at)` })
+    expect([taken, unreachable]).toEqual([[`of ${path}, the column "at" (2 rows)`], []])
+  }
 })
 
 it('lie to one another as they did, with all that parts of the user import', async () => {
@@ -74,5 +73,5 @@ it('have the package of Meanwhile that the project was installed from, unless an
   symlinkSync(packageRoot, join(folder, 'node_modules/meanwhile'), 'junction')
   const { program, files } = surroundingsOf(study)
   expect(program).toMatchObject({ name: 'vendor/meanwhile-9.tgz' })
-  expect([...files.keys()]).toEqual(expect.arrayContaining(['package.json', 'models/sea/tide/notes.txt']))
+  expect([...files.keys()]).toEqual(['package.json'])
 })

@@ -1,11 +1,16 @@
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path'
+import { strFromU8, strToU8 } from 'fflate'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { textOfFile } from '../../../analysis/text-of-file.ts'
 import { compileModule } from '../../inputs/user-model/compile.ts'
 import { projectOf } from '../../inputs/user-model/register-model.ts'
 import { packageRoot } from '../../../models/framework/package-root.ts'
-import { loadWholeStudy } from '../../study/files/load-study.ts'
+import { extractsFile } from '../../study/files/extracts.ts'
+import { openStudy } from '../../study/files/load-study.ts'
+import { isSecretFile } from '../../study/system/code-env.ts'
+import { credentialsOf, moduleForPack, yamlForPack } from './pack-variables.ts'
+import { describeExtracts, usedData } from './used-data.ts'
 import { isModule } from '../../study/files/module.ts'
 import type { Study } from '../../study/study.ts'
 import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
@@ -19,10 +24,14 @@ export interface StudySources {
   readonly study: Study | VariantStudy
   /** Path of the study file in the pack. */
   readonly name: string
-  /** Contents as they are on disk, the study's among them. */
+  /** The study and its code without credentials, and what it uses of its data. */
   readonly files: ReadonlyMap<string, Uint8Array>
   /** Paths in the pack, with what they are. */
   readonly contents: readonly (readonly [path: string, what: string])[]
+  /** What it has of the user's files besides the study, a phrase for each. */
+  readonly taken: readonly string[]
+  /** The hidden values whose texts it leaves out. */
+  readonly credentials: readonly string[]
   /** Files that the study names by a path which is there on this machine alone. */
   readonly unreachable: readonly string[]
 }
@@ -34,14 +43,16 @@ export interface StudySources {
  */
 export async function sourcesOf(given: string, set: Settings = {}): Promise<StudySources> {
   const read = new Set<string>()
-  const study = await loadWholeStudy(given, set, read)
+  const { study, extracts, whole } = await usedData(await openStudy(given, read), set)
   // Only compiling a JavaScript study reveals its imports.
   if (isModule(study.file)) await compileModule(resolve(study.file), { inPlace: true, read })
   const studyFile = resolve(study.file)
   const folder = folderOfStudy(studyFile)
   const written = textOfFile(readFileSync(studyFile), (_, problem) => new Error(problem))
   const text = [written, ...Object.values(set)].join('\n')
-  const others = [...read].sort().filter((file) => file !== studyFile && existsSync(file))
+  const others = [...new Set([...read, ...whole])]
+    .sort()
+    .filter((file) => file !== studyFile && existsSync(file) && !isSecretFile(relative(folder, file)))
   const unreachable = others.filter((file) => isAbsolute(file) && text.includes(file))
   const reached = others.filter((file) => !unreachable.includes(file))
   const project = projectOf(folder)
@@ -50,13 +61,24 @@ export async function sourcesOf(given: string, set: Settings = {}): Promise<Stud
   const root = commonFolder([...named, folder, ...reached.map((file) => dirname(file))])
   const inPack = (file: string): string => relative(root, file).split(sep).join('/')
   const name = inPack(join(folder, `study${extname(studyFile)}`))
-  return {
-    study,
-    name,
-    files: new Map([[name, bytesOf(studyFile)], ...reached.map((file) => [inPack(file), bytesOf(file)] as const)]),
-    contents: reached.map((file) => [inPack(file), 'read by the study'] as const),
-    unreachable,
+  const credentials = credentialsOf(study)
+  const packed = (file: string): Uint8Array => {
+    const isOfModule = isModule(studyFile) && isModule(file)
+    if (file !== studyFile && !isOfModule) return bytesOf(file)
+    const before = file === studyFile ? written : readFileSync(file, 'utf8')
+    const after = isOfModule ? moduleForPack(before, credentials) : yamlForPack(before)
+    return after === before ? bytesOf(file) : strToU8(after)
   }
+  const files = new Map([[name, packed(studyFile)], ...reached.map((file) => [inPack(file), packed(file)] as const)])
+  const contents = reached.map((file): readonly [string, string] => [inPack(file), 'read by the study'])
+  const extracted = extracts === undefined ? [] : describeExtracts(extracts)
+  const taken = [...reached.map((file) => `${inPack(file)}, whole`), ...extracted]
+  if (extracts !== undefined) {
+    const path = inPack(join(folder, extractsFile))
+    files.set(path, strToU8(`${JSON.stringify(extracts)}\n`))
+    contents.push([path, `in place of the data files: ${extracted.join('; ')}`])
+  }
+  return { study, name, files, contents, taken, credentials, unreachable }
 }
 
 /** The project files that go into a pack beside the study, by their paths in the pack. */
@@ -82,14 +104,18 @@ function aroundModel({ model, file }: Study): Surroundings {
   const contents: (readonly [string, string])[] = []
   const add = (path: string, what?: string): void => {
     if (!existsSync(join(root, path))) return
-    files.set(path.split(sep).join('/'), bytesOf(join(root, path)))
+    const bytes = bytesOf(join(root, path))
+    // The address of a private package may have a login.
+    const withoutLogins = (): Uint8Array => strToU8(strFromU8(bytes).replaceAll(/(?<=https?:\/\/)[^\s"/@]+@/g, ''))
+    files.set(path.split(sep).join('/'), path.startsWith('package') ? withoutLogins() : bytes)
     if (what !== undefined) contents.push([path, what])
   }
   add('package.json', isOwn ? "the model's project" : 'the package that produced the results')
   add('package-lock.json', 'exact versions of all dependencies')
   const folder = join('models', ...model.name.split('/'))
   const program = isOwn && isRunningIn(root) ? installedFrom(root) : undefined
-  if (!existsSync(join(root, folder))) return { files, contents, program }
+  // Of a model of the user, the study has read the sources. Its folder may hold anything else.
+  if (isOwn || !existsSync(join(root, folder))) return { files, contents, program }
   for (const entry of readdirSync(join(root, folder), { recursive: true, withFileTypes: true }))
     if (entry.isFile()) add(relative(root, join(entry.parentPath, entry.name)))
   return { files, contents: [...contents, [`${folder.split(sep).join('/')}/`, 'the source of the model']], program }

@@ -4,12 +4,16 @@ import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import type { Manifest } from '../../../analysis/manifest.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { variantsFolder } from '../../../analysis/variants.ts'
-import { contentsOf, piecesOf, takeFiles } from '../../../models/framework/parameters/data/input-texts.ts'
-import { filesOfRun, modelOfProgram } from '../../../models/framework/parameters/programs.ts'
+import { contentsOf, piecesOf, takeFiles, textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
+import { filesOfRun, modelOfProgram, plainSystemIn } from '../../../models/framework/parameters/programs.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
-import { loadModel } from '../../../models/framework/catalogue/registry.ts'
+import { isBundled, loadModel } from '../../../models/framework/catalogue/registry.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
+import { decidedByFile } from '../../../models/framework/model/policy/policy.ts'
+import { hiddenIn, isHidden, takeFromEnvironment } from '../../../runtime/box/hidden-values.ts'
+import { originsFile, originsText, recallHidden } from '../../study/files/hidden-origins.ts'
+import { requireConsent } from '../../../analysis/pack/consent.ts'
 import type { DesignPoint } from '../../study/design/plan.ts'
 import { withFreeFactors } from '../../study/factors/free-factors.ts'
 import { withPoliciesOfRuns } from '../../inputs/user-model/policy-file.ts'
@@ -23,8 +27,10 @@ export const inputsFolder = 'inputs'
 export function saveInputs(results: string, model: Model, points: readonly Pick<DesignPoint, 'parameters'>[]): void {
   const files = contentsOf(points.map(({ parameters }) => filesOfRun(parameters, model.program)))
   const folder = join(results, inputsFolder)
+  const origins = originsText(results, Object.keys(files).filter(isHidden))
+  if (origins !== undefined) writeWholeFile(join(results, originsFile), origins)
   for (const [value, content] of Object.entries(files))
-    if (!isIntact(join(folder, value)) && !linkToOtherVariant(results, value))
+    if (!isHidden(value) && !isIntact(join(folder, value)) && !linkToOtherVariant(results, value))
       writeWholeFile(join(folder, value), piecesOf(content))
   for (const value of existsSync(folder) ? readdirSync(folder) : [])
     if (modelOfProgram(value) === model.name && !Object.hasOwn(files, value)) rmSync(join(folder, value))
@@ -56,7 +62,10 @@ export function savedProgram(results: string, model: string): string | undefined
   return value
 }
 
-/** Loads the model of some results (their saved program, else by name) with their policies, and registers their input files. */
+/**
+ * Loads the model of some results (their saved program, else by name) with their policies, and registers their input files.
+ * @throws if they are in a pack that has code of its own, and the user does not consent
+ */
 export async function modelOfResults(results: string, of: Manifest | RunRecord): Promise<Model> {
   const { model: name, free } = 'design' in of ? of.study : of
   const runs = 'design' in of ? [of.design.fixed ?? {}, ...Object.values(of.design.derived ?? {})] : [of.parameters]
@@ -64,6 +73,11 @@ export async function modelOfResults(results: string, of: Manifest | RunRecord):
   const values = existsSync(folder) ? readdirSync(folder) : []
   takeFiles(Object.fromEntries(values.map((value) => [value, readFileSync(join(folder, value), 'utf8')])))
   const program = savedProgram(results, name)
+  const policies = runs.flatMap(Object.entries).flatMap(([key, value]) => (decidedByFile(key) ? String(value) : []))
+  const isOwn = program === undefined ? !isBundled(name) : plainSystemIn(textOfValue(program)!) === undefined
+  if (isOwn || policies.length > 0) await requireConsent(results, [...(isOwn ? [program ?? name] : []), ...policies])
+  await recallHidden(results, async (file) => (await import('../../study/files/load-study.ts')).loadWholeStudy(file))
+  for (const hidden of hiddenIn(JSON.stringify(runs))) takeFromEnvironment(hidden)
   const model = program === undefined ? (await registerModel(name)).model : await loadModel(name, program)
   const factors = 'design' in of ? of.study.factors : []
   const levels = factors.flatMap((factor) => factor.levels.map((level) => ({ [factor.name]: level })))

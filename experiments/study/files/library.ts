@@ -11,6 +11,7 @@ import type { CodeBox } from '../../../runtime/box/code-part.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
 import { registerModel, projectModels, remembered } from '../../inputs/user-model/register-model.ts'
 import type { TextReader } from '../input-reader.ts'
+import { withExtractsIn } from './extracts.ts'
 import { modelData } from './model-data.ts'
 import type { FoundModel, StudyLibrary } from '../study.ts'
 import { StudyError } from '../text/study-error.ts'
@@ -58,12 +59,13 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
       const ofCode = new Set<string>()
       return {
         kinds: all,
-        async addCode({ sources, databases = {}, ...given }) {
-          const [{ buildBundle }, { codePart }, { withScripts }, { withLuaEngine }] = await Promise.all([
+        async addCode({ sources, place, databases = {}, ...given }) {
+          const [{ buildBundle }, { codePart }, { withScripts }, { withLuaEngine }, env] = await Promise.all([
             import('../../../runtime/bundle/build-bundle.ts'),
             import('../../../runtime/box/code-part.ts'),
             import('./sql-scripts.ts'),
             import('../../../runtime/protocols/redis/lua/find-engine.ts'),
+            import('../system/code-env.ts'),
           ])
           // Record the file before bundling, which may fail: a sweep in watch mode must notice when it is fixed.
           if (sources.inline === undefined) read?.add(resolve(folder, sources.code))
@@ -74,8 +76,12 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
           )
           const filled = Object.entries(databases).map(([called, sql]) => [called, withScripts(sql, folder, script)])
           const bundle = withLuaEngine(await buildBundle(folder, sources, ofCode), folder)
-          boxes.push({ ...given, bundle, ...(filled.length > 0 && { databases: Object.fromEntries(filled) }) })
-          for (const file of ofCode) read?.add(file)
+          const box = { ...given, bundle, ...(filled.length > 0 && { databases: Object.fromEntries(filled) }) }
+          boxes.push(env.withHiddenValues(box, place, textReader(folder)))
+          for (const file of ofCode) {
+            read?.add(file)
+            if (env.isSecretFile(relative(folder, file))) ofCode.delete(file)
+          }
           userParts.push(codePart(boxes.at(-1)!))
           all.set(userParts.at(-1)!.name, userParts.at(-1)!)
         },
@@ -93,7 +99,7 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
       const { compilePolicy } = await import('../../inputs/user-model/policy-file.ts')
       return await compilePolicy(isOption && existsSync(path) ? resolve(path) : resolve(folder, path), read)
     },
-    readText: textReader(folder, read),
+    readText: withExtractsIn(folder, textReader(folder, read)),
   }
 }
 

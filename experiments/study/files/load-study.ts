@@ -5,16 +5,17 @@
  * `sweep --vary`, and `saved-study.ts` keeps it with its results.
  * @module
  */
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import type { Settings } from '../../../analysis/command-line.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
+import { withoutCredentials } from '../../../runtime/box/hidden-values.ts'
 import { readStudy, type Study, type StudyLibrary } from '../study.ts'
 import { type StudySource, StudyText } from '../text/text.ts'
 import { withSettings } from '../text/with-settings.ts'
 import { findStudy, type StudyFile } from './bundled.ts'
 import { onDisk, readTextFile } from './library.ts'
 import { isModule, readModule } from './module.ts'
-import { folderOfStudy, savedStudyName, type StudyToSave } from './saved-study.ts'
+import { folderOfStudy, originOf, savedStudyName, type StudyToSave } from './saved-study.ts'
 import { StudyError } from '../text/study-error.ts'
 import { chosenVariant, hasVariants } from '../variants/overlay.ts'
 import type { VariantStudy } from '../variants/read-variants.ts'
@@ -32,7 +33,7 @@ export async function loadStudy(nameOrFile: string, set: Settings = {}): Promise
 async function readOne({ name, source, library }: OpenedStudy, set: Settings): Promise<Study> {
   if (Object.keys(set).length === 0) return readStudy(name, source, library)
   const study = await readStudy(name, withSettings(...chosenVariant(source, set)), library)
-  return { ...study, description: { ...study.description, set } }
+  return { ...study, description: { ...study.description, set: withoutCredentials(set) } }
 }
 
 /** Like `loadStudy`, for the commands that work on all variants unless `set` chooses one. */
@@ -48,7 +49,7 @@ export async function loadWholeStudy(
 export async function readWhole(opened: OpenedStudy, set: Settings = {}): Promise<Study | VariantStudy> {
   if (!hasVariants(opened.source) || 'variant' in set) return readOne(opened, set)
   const { readVariants } = await import('../variants/read-variants.ts')
-  return readVariants(opened.name, opened.source, opened.library, set)
+  return readVariants(opened.name, opened.source, opened.library, withoutCredentials(set))
 }
 
 /**
@@ -79,6 +80,8 @@ export async function openStudy(nameOrFile: string, read?: FilesRead, libraryIn 
   const { name, file } = findStudy(nameOrFile)
   const text = readTextFile(file, 'study ')
   read?.add(resolve(file))
+  if (originOf(file) !== undefined)
+    await (await import('./hidden-origins.ts')).recallHidden(dirname(file), loadWholeStudy)
   const library = libraryIn(folderOfStudy(file), read)
   return { name, source: isModule(file) ? await readModule(file, text, read) : new StudyText(file, text), library }
 }

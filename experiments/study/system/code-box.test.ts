@@ -17,6 +17,7 @@ describe('a box of code in a study', () => {
       name: 'app',
       sources: { code: './app.ts', files: ['data'] },
       run: 'serve',
+      place: expect.objectContaining({ path: ['system', 'app'] }),
       env: { N: 3, ON: true },
       hosts: { 'db:5432': 'db' },
       respond: { db: { '/*': 1 } },

@@ -16,6 +16,8 @@ export interface SqlOfStudy {
 export interface BoxOfStudy extends Omit<CodeBox, 'bundle' | 'databases'> {
   readonly sources: CodeSources
   readonly databases?: Readonly<Record<string, SqlOfStudy>>
+  /** Where it is in its study. */
+  readonly place: Place
 }
 
 /** Keys of a box of code that are not parameters. */
@@ -68,6 +70,7 @@ export function readCodeBox(place: Place): BoxOfStudy {
   const table = 'a map by the names of parts, or the path of a module that exports a function for each'
   return {
     name: place.key,
+    place,
     sources: { ...code, respond: isModule(respond) ? respond : undefined, files: readFiles(place.at('files'), files) },
     run,
     env: env === undefined ? {} : readMap(place.at('env'), 'a map such as { RETRIES: 3 }', readVariable),

@@ -28,3 +28,17 @@ export function filesOfRun(
 ): Readonly<Record<string, string>> | undefined {
   return filesOf(program === undefined ? parameters : { ...parameters, program })
 }
+
+/** What `programOfSystem` writes for a system of built-in parts. */
+const plain = /^import \{ system \} from "meanwhile:\/parts"\n\nexport default system\((\{\n[^]*\n\}), \[\]\)\n$/
+
+/** The system of a program that only describes built-in parts, as data; undefined for a program with any code. */
+export function plainSystemIn(text: string): object | undefined {
+  const data = plain.exec(text)?.[1]
+  try {
+    return data === undefined ? undefined : (JSON.parse(data) as object)
+  } catch {
+    // A program in a results folder may have been edited.
+    return undefined
+  }
+}

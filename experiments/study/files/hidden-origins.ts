@@ -1,0 +1,40 @@
+/**
+ * Results keep no hidden value (runtime/box/hidden-values.ts), only the path of the study that has it. From there the
+ * commands that repeat their runs take it again.
+ */
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join, relative, resolve } from 'node:path'
+import { variantsFolder } from '../../../analysis/variants.ts'
+import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
+import { originOfHidden } from '../system/code-env.ts'
+
+/** Its path in a results folder. */
+export const originsFile = 'inputs/env-origins.json'
+
+/** The content of that file for some hidden values; undefined if no study of theirs is known. */
+export function originsText(results: string, hidden: readonly string[]): string | undefined {
+  const origins = hidden.flatMap((value) => {
+    const file = originOfHidden.get(value)
+    return file === undefined ? [] : [[value, relative(results, file).replaceAll('\\', '/')]]
+  })
+  return origins.length === 0 ? undefined : `${JSON.stringify(Object.fromEntries(origins))}\n`
+}
+
+/** The studies that are being read for their values. One may be saved in the results that name it. */
+const reading = new Set<string>()
+
+/** Reads the studies that have the hidden values of some results, as far as they are still there. */
+export async function recallHidden(results: string, load: (study: string) => Promise<unknown>): Promise<void> {
+  const variants = existsSync(join(results, variantsFolder)) ? readdirSync(join(results, variantsFolder)) : []
+  for (const name of variants) await recallHidden(join(results, variantsFolder, name), load)
+  if (!existsSync(join(results, originsFile))) return
+  const origins = JSON.parse(readFileSync(join(results, originsFile), 'utf8')) as Record<string, string>
+  const missing = Object.entries(origins).filter(([value]) => textOfValue(value) === undefined)
+  for (const file of new Set(missing.map(([, path]) => resolve(results, path)))) {
+    if (reading.has(file)) continue
+    reading.add(file)
+    // Whoever needs a value says that it is missing.
+    await load(file).catch(() => undefined)
+    reading.delete(file)
+  }
+}

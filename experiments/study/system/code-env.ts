@@ -1,0 +1,62 @@
+/** Decides which values of a box of code are hidden: see runtime/box/hidden-values.ts. */
+import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
+import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'
+import type { CodeBox } from '../../../runtime/box/code-part.ts'
+import { hide, isCredential, isHidden, orFromEnvironment } from '../../../runtime/box/hidden-values.ts'
+import { isInPackage } from '../../../runtime/bundle/bundle.ts'
+import { namesRead } from '../fields.ts'
+import type { TextReader } from '../input-reader.ts'
+import { Place } from '../text/place.ts'
+import { plainValue } from '../factors/written-levels.ts'
+
+/** The study file that has each hidden value, where this process has read one. */
+export const originOfHidden = new Map<string, string>()
+
+const secretFile =
+  /(^|\/)(\.env(\.[^/]*)?|\.(npmrc|netrc|pgpass|htpasswd)|id_(rsa|ecdsa|ed25519)|\.?(secrets?|credentials?|service-?account)(\.(json|ya?ml|txt|ini|toml))?)$|(^|\/)(\.ssh|\.aws|\.git|\.?secrets)\/|\.(env|pem|key|p12|pfx|jks|keystore)$/i
+
+/** Whether a file of the user may hold credentials, by its path. */
+export function isSecretFile(path: string): boolean {
+  return secretFile.test(path.replaceAll('\\', '/')) && !isInPackage(path) && !/\.[mc]?[jt]sx?$/.test(path)
+}
+
+/**
+ * A box as it is saved with results. A value under `env` is hidden, unless it is no credential and the study varies its
+ * variable or computes with it. A file with credentials becomes such a value, in base64.
+ * @param place of the box in its study
+ * @param readText finds the file of a design
+ */
+export function withHiddenValues(box: CodeBox, place: Place, readText: TextReader): CodeBox {
+  const root = new Place(place.source)
+  const written = JSON.stringify(['vary', 'also', 'claims'].map((key) => root.at(key).value))
+  const used = [...written.split(/[^\w.]/), ...namesRead(root, readText), ...(root.source.named ?? [])]
+  const parameterOf = (name: string): string => `${box.name}.env.${name}`
+  const hideHere = (name: string, value: PlainValue): string => {
+    if (isHidden(value)) return orFromEnvironment(value)
+    originOfHidden.set(hide(name, value), root.source.file)
+    return hide(name, value)
+  }
+  const constants = Object.keys(box.env ?? {}).filter((name) => !used.includes(parameterOf(name)))
+  const env: Record<string, PlainValue> = {}
+  for (const [name, given] of Object.entries(box.env ?? {})) {
+    // A saved study has hidden values, and may have come to vary them.
+    const value = isHidden(given) ? (plainValue(textOfValue(given) ?? given) as PlainValue) : given
+    env[name] = constants.includes(name) || isCredential(name, value) ? hideHere(name, given) : value
+    const fixed = root.at('fix', parameterOf(name)).value as PlainValue | undefined
+    if (fixed !== undefined && isCredential(name, fixed)) hideHere(name, fixed)
+  }
+  const files = { ...box.bundle.files }
+  const secretFiles: Record<string, string> = {}
+  for (const path of Object.keys(files).filter(isSecretFile)) {
+    let name = `FILE_${path
+      .replaceAll(/[\W_]+/g, '_')
+      .replace(/^_/, '')
+      .toUpperCase()}_BASE64`
+    while (name in env) name = `_${name}`
+    env[name] = hideHere(name, files[path]!)
+    secretFiles[path] = name
+    files[path] = ''
+  }
+  const hasSecretFiles = Object.keys(secretFiles).length > 0
+  return { ...box, env, constants, bundle: { ...box.bundle, files }, ...(hasSecretFiles && { secretFiles }) }
+}
