@@ -163,7 +163,7 @@ function checkMessages({ model, values }: SingleRunStudy, { messages, window, op
 
 function replicationNumber(text: string): number {
   if (/^\d{1,9}$/.test(text)) return Number(text)
-  throw new InvalidArgumentError('Expected the number of a replication, from 0.')
+  throw new InvalidArgumentError('Expected the number of a replication, from 0 to 999999999.')
 }
 
 /** Milliseconds since 1970. Without a time zone they would depend on the machine. */

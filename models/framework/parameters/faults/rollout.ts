@@ -38,7 +38,8 @@ export const rolloutTimes = ['startUp', 'minReady', 'slowFor', 'propagation', 'p
 
 function bound(given: unknown): number | string {
   const [, number, percent] = /^(\d{1,9})\s*(%)?$/.exec(String(given)) ?? []
-  if (number === undefined) throw new ValueProblem(given, 'a whole number of copies, or a whole percentage such as 25%')
+  if (number === undefined)
+    throw new ValueProblem(given, 'a whole number of copies, or a whole percentage such as 25%, up to 999999999')
   return percent === undefined ? Number(number) : `${Number(number)}%`
 }
 
