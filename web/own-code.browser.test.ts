@@ -12,7 +12,7 @@ const code = `export async function checkout() {
 const study = `title: Checkout
 system:
   clients: { part: open-clients, rate: 5/s, calls: checkout }
-  checkout: { code: ./checkout.ts, work: 0s, env: { CALLS: 1 }, calls: payment }
+  checkout: { code: ./checkout.ts, work: 0s, env: { CALLS: 1, DB_PASSWORD: PRIVATE }, calls: payment }
   payment: { part: station, servers: unlimited, work: 100ms }
 run: { warmUp: 1s, horizon: 11s, replications: 2 }
 `
@@ -27,6 +27,7 @@ it('has the server run and watch a system with code', async ({ page, folder, ser
   expect(await estimateOf(page, 'Mean latency, ms')).toBe('100')
 
   await page.getByText(/^\d+ more settings$/).click()
+  expect(await page.getByRole('textbox', { name: 'CALLS' }).inputValue()).toBe('1')
   await page.getByRole('textbox', { name: 'CALLS' }).fill('3')
   await expect.poll(() => estimateOf(page, 'Mean latency, ms')).toBe('300')
   await settled(page)

@@ -58,9 +58,8 @@ const libraryWith = (partKinds = allKinds): StudyLibrary => ({
     return {
       kinds,
       // The page only describes a box of code; its runs are done in Node.
-      async addCode({ name, sources, env }) {
-        const { codeKind } = await import('../../runtime/box/code-kind.ts')
-        const kind = codeKind(name, sources.code, env)
+      async addCode(box) {
+        const kind = (await import('./described-box.ts')).describedBox(box)
         kinds.set(kind.name, kind)
       },
       find: async (system) => ({ model: modelOfSystem(system, kinds) }),

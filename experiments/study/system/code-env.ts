@@ -20,31 +20,43 @@ export function isSecretFile(path: string): boolean {
   return secretFile.test(path.replaceAll('\\', '/')) && !isInPackage(path) && !/\.[mc]?[jt]sx?$/.test(path)
 }
 
+/** What stands for a value that the study at a place has, or had before it was saved. */
+function hideIn({ source }: Place, name: string, value: PlainValue): string {
+  if (isHidden(value)) return orFromEnvironment(value)
+  originOfHidden.set(hide(name, value), source.file)
+  return hide(name, value)
+}
+
 /**
- * A box as it is saved with results. A value under `env` is hidden, unless it is no credential and the study varies its
- * variable or computes with it. A file with credentials becomes such a value, in base64.
+ * The variables of a box as results have them. A value is hidden, unless it is no credential and the study varies its
+ * variable or computes with it.
  * @param place of the box in its study
  * @param readText finds the file of a design
  */
-export function withHiddenValues(box: CodeBox, place: Place, readText: TextReader): CodeBox {
+export function hiddenEnv(
+  box: Pick<CodeBox, 'name' | 'env'>,
+  place: Place,
+  readText: TextReader,
+): { env: Record<string, PlainValue>; constants: string[] } {
   const root = new Place(place.source)
-  const written = JSON.stringify(['vary', 'also', 'claims'].map((key) => root.at(key).value))
-  const used = [...written.split(/[^\w.]/), ...namesRead(root, readText), ...(root.source.named ?? [])]
+  const written = JSON.stringify([root.source.named, ['vary', 'also', 'claims'].map((key) => root.at(key).value)])
+  const used = [...written.split(/[^\w.]/), ...namesRead(root, readText)]
   const parameterOf = (name: string): string => `${box.name}.env.${name}`
-  const hideHere = (name: string, value: PlainValue): string => {
-    if (isHidden(value)) return orFromEnvironment(value)
-    originOfHidden.set(hide(name, value), root.source.file)
-    return hide(name, value)
-  }
   const constants = Object.keys(box.env ?? {}).filter((name) => !used.includes(parameterOf(name)))
   const env: Record<string, PlainValue> = {}
   for (const [name, given] of Object.entries(box.env ?? {})) {
     // A saved study has hidden values, and may have come to vary them.
     const value = isHidden(given) ? (plainValue(textOfValue(given) ?? given) as PlainValue) : given
-    env[name] = constants.includes(name) || isCredential(name, value) ? hideHere(name, given) : value
+    env[name] = constants.includes(name) || isCredential(name, value) ? hideIn(place, name, given) : value
     const fixed = root.at('fix', parameterOf(name)).value as PlainValue | undefined
-    if (fixed !== undefined && isCredential(name, fixed)) hideHere(name, fixed)
+    if (fixed !== undefined && isCredential(name, fixed)) hideIn(place, name, fixed)
   }
+  return { env, constants }
+}
+
+/** A box as it is saved with results: with `hiddenEnv`, and with a hidden variable in place of each file with credentials. */
+export function withHiddenValues(box: CodeBox, place: Place, readText: TextReader): CodeBox {
+  const { env, constants } = hiddenEnv(box, place, readText)
   const files = { ...box.bundle.files }
   const secretFiles: Record<string, string> = {}
   for (const path of Object.keys(files).filter(isSecretFile)) {
@@ -53,7 +65,7 @@ export function withHiddenValues(box: CodeBox, place: Place, readText: TextReade
       .replace(/^_/, '')
       .toUpperCase()}_BASE64`
     while (name in env) name = `_${name}`
-    env[name] = hideHere(name, files[path]!)
+    env[name] = hideIn(place, name, files[path]!)
     secretFiles[path] = name
     files[path] = ''
   }
