@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -9,7 +9,7 @@ const folder = mkdtempSync(join(tmpdir(), 'meanwhile-busy-'))
 const file = join(folder, 'runs.csv')
 const mount = (): boolean => spawnSync('mount', ['--bind', file, file]).status === 0
 
-writeFileSync(file, 'old')
+writeWholeFile(file, 'old')
 /** A file that something is mounted on cannot be replaced, as on Windows one that a program has open. */
 const mayMount = mount()
 if (mayMount) spawnSync('umount', [file])

@@ -1,33 +1,84 @@
+/** The one writer of all commands. It replaces and deletes only what `write-guard.ts` allows. */
 import {
   closeSync,
+  existsSync,
   fsyncSync,
   mkdirSync,
-  mkdtempSync,
   openSync,
-  realpathSync,
   renameSync,
   rmdirSync,
   rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs'
-import { basename, dirname, join, resolve } from 'node:path'
-import { fileError } from './errors.ts'
+import { hostname } from 'node:os'
+import { basename, dirname, join } from 'node:path'
+import { AnalysisError, fileError } from './errors.ts'
+import { ContentHash, describesItself, foldersOfSelfDescribing, listName } from './own-files.ts'
 import { sleep } from './sleep.ts'
+import { namesIn } from './unlisted-results.ts'
+import { isInput, isStream, listingOf, listOf, realPath, refuseToReplace } from './write-guard.ts'
 
 /** Milliseconds that a file may be in the hands of a virus scanner or a backup, which Windows lets nobody replace then. */
 const patience = 1000
 
+/** Milliseconds without a write after which the temporary file of another machine counts as abandoned. */
+const silence = 3_600_000
+
+const host = hostname()
+  .replaceAll(/[^\w-]/g, '_')
+  .slice(0, 32)
+
 /**
  * Writes a file so that its name always stands for whole content: the old one or the new one, never a half.
  * Missing folders are made.
- * @throws AnalysisError when the file cannot be written; nothing of the attempt is left behind.
+ * @throws AnalysisError when the file cannot be written or must not be replaced; nothing of the attempt is left behind.
  */
-export function writeWholeFile(path: string, content: string | Uint8Array | Generator<string>): void {
+export function writeWholeFile(path: string, content: string | Uint8Array | Generator<string | Uint8Array>): void {
   using file = new WholeFile(path)
   for (const piece of typeof content === 'string' || ArrayBuffer.isView(content) ? [content] : content)
     file.write(piece)
   file.complete()
+}
+
+/** As `writeWholeFile`. Without content, it deletes the file if Meanwhile has written it. */
+export function writeOrDelete(path: string, content: string | undefined): void {
+  if (content !== undefined) return writeWholeFile(path, content)
+  if (!existsSync(path)) return
+  const { list, name } = listingOf(path)
+  if (list.has(name) && !isInput(path)) rmSync(path)
+}
+
+/**
+ * Deletes the files that Meanwhile has written into a results folder, and the subfolders that are then empty.
+ * @param isChosen by the path from the folder
+ */
+export function deleteResults(folder: string, isChosen: (name: string) => boolean): void {
+  const list = listOf(folder)
+  const unlisted = foldersOfSelfDescribing.flatMap((below) => namesIn(join(folder, below)).map((name) => below + name))
+  // A manifest says that the files beside it are complete, so it goes first.
+  const manifests = unlisted.filter((name) => name.endsWith('manifest.json'))
+  const names = [...new Set([...manifests, ...list.entries.map(({ name }) => name), ...unlisted])]
+  for (const name of names.filter((one) => one !== 'journal.lock' && isChosen(one))) {
+    if (!list.has(name) || isInput(join(folder, name))) continue
+    rmSync(join(folder, name))
+    for (let below = dirname(name); below !== '.'; below = dirname(below)) removeIfEmpty(join(folder, below))
+  }
+}
+
+/** Deletes all results of a folder, and the folder too unless the user has files in it. */
+export function deleteFolder(folder: string): void {
+  deleteResults(folder, () => true)
+  if (namesIn(folder).join() === listName) rmSync(join(folder, listName))
+  removeIfEmpty(folder)
+}
+
+function removeIfEmpty(folder: string): void {
+  try {
+    rmdirSync(folder)
+  } catch {
+    return
+  }
 }
 
 /**
@@ -40,24 +91,31 @@ export class WholeFile {
   readonly #target: string
   /** Undefined for a device or a pipe. */
   readonly #temporary: string | undefined
+  readonly #hash = new ContentHash()
   /** Undefined once it is closed. */
   #descriptor: number | undefined
 
   constructor(path: string) {
     this.#path = path
-    const found = this.#tried(() => statSync(path, { throwIfNoEntry: false }))
-    const isStream = found !== undefined && (found.isCharacterDevice() || found.isFIFO() || found.isSocket())
+    if (isStream(path)) {
+      this.#target = path
+      this.#descriptor = this.#tried(() => openSync(path, 'a'))
+      return
+    }
     // An absolute path: below a current folder that was deleted meanwhile, making a relative one never ends.
-    this.#target = found?.isFile() === true ? this.#tried(() => realpathSync(path)) : resolve(path)
+    this.#target = this.#tried(() => realPath(path))
     const folder = dirname(this.#target)
     // In the same folder, because a rename is atomic only inside one file system.
-    this.#temporary = isStream ? undefined : join(folder, `.${basename(path)}.${process.pid}.part`)
+    this.#temporary = join(folder, `.${basename(this.#target)}.${process.pid}@${host}.part`)
     this.#tried(() => mkdirSync(folder, { recursive: true }))
-    this.#descriptor = this.#tried(() => openSync(this.#temporary ?? path, 'w'))
+    discardAbandoned(this.#target)
+    this.#descriptor = this.#tried(() => openSync(this.#temporary!, 'w'))
   }
 
   write(piece: string | Uint8Array): void {
-    this.#tried(() => writeFileSync(this.#descriptor!, piece))
+    const bytes = typeof piece === 'string' ? Buffer.from(piece) : piece
+    this.#hash.add(bytes)
+    this.#tried(() => writeFileSync(this.#descriptor!, bytes))
   }
 
   /** Gives the file its name. */
@@ -67,6 +125,10 @@ export class WholeFile {
     this.#tried(() => {
       fsyncSync(this.#descriptor!)
       this.#close()
+      const listed = listingOf(this.#target)
+      refuseToReplace(this.#path, listed)
+      const { list, name } = listed
+      if (!describesItself(list.folder, name, temporary)) list.add(name, this.#hash.digest())
       rename(temporary, this.#target)
     })
   }
@@ -86,27 +148,28 @@ export class WholeFile {
     try {
       return action()
     } catch (cause) {
-      throw fileError(`Cannot write ${this.#path}`, cause)
+      throw cause instanceof AnalysisError ? cause : fileError(`Cannot write ${this.#path}`, cause)
     }
   }
 }
 
-/**
- * Tries whether a file, or files in a folder, could be written. Missing folders count as made; nothing is left behind.
- * @throws AnalysisError with the reason if not
- */
-export function checkWritable(path: string, kind: 'file' | 'folder'): void {
-  const find = (at: string) => statSync(at, { throwIfNoEntry: false })
+/** Removes the temporary files of a path that killed processes have left. */
+function discardAbandoned(path: string): void {
+  for (const name of namesIn(dirname(path))) {
+    const [, target, pid, writer = host] = /^\.(.+)\.(\d+)(?:@([\w-]*))?\.part$/.exec(name) ?? []
+    if (target !== basename(path)) continue
+    const file = join(dirname(path), name)
+    const lastWrite = statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0
+    if (writer === host ? !isRunning(Number(pid)) : lastWrite < Date.now() - silence) discard(file)
+  }
+}
+
+/** Whether this machine has a process of that number. */
+export function isRunning(pid: number): boolean {
   try {
-    let folder = resolve(path)
-    if (kind === 'file') {
-      if (find(path) !== undefined) closeSync(openSync(path, 'r+'))
-      folder = dirname(folder)
-    }
-    while (find(folder) === undefined && folder !== dirname(folder)) folder = dirname(folder)
-    rmdirSync(mkdtempSync(join(folder, '.meanwhile-')))
-  } catch (cause) {
-    throw fileError(`Cannot write ${path}`, cause)
+    return process.kill(pid, 0)
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM'
   }
 }
 

@@ -17,6 +17,10 @@ const hashOf = (content: string | Uint8Array): string => createHash('sha256').up
 /** Unlike JSON, this tells NaN from Infinity, and shows what is in a Map. */
 const whole = { depth: null, maxArrayLength: null, maxStringLength: null, breakLength: Infinity, sorted: true }
 
+/** The folder for one kind of record in the user's cache. */
+export const cacheFolder = (kind: string): string =>
+  join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'meanwhile', kind)
+
 /** The record of one piece of work. Its outcome lists the `files` that were written or read. */
 export class CacheRecord<Outcome extends { readonly files: readonly string[] }> {
   readonly #cache: string
@@ -30,7 +34,7 @@ export class CacheRecord<Outcome extends { readonly files: readonly string[] }> 
    * @param inputs All else that the outcome depends on, the code included.
    */
   constructor(kind: 'charts' | 'types', folder: string, name: string, inputs: unknown) {
-    this.#cache = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'meanwhile', kind)
+    this.#cache = cacheFolder(kind)
     this.#folder = folder
     this.#path = join(this.#cache, `${hashOf(resolve(folder, name))}.json`)
     this.#inputs = hashOf(inspect(inputs, whole))

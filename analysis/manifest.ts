@@ -169,6 +169,12 @@ export function chartFiles(id: string, folder = 'charts'): Required<ChartFiles> 
   }
 }
 
+/** The same as a list. */
+export function pathsOfChart(id: string, folder?: string): string[] {
+  const { id: _, ...files } = chartFiles(id, folder)
+  return Object.values(files)
+}
+
 /** The files that a chart of this kind has. */
 export function listedFiles({ id, kind }: StudyDescription['charts'][number]): ChartFiles {
   const { tex, md, ...ofPicture } = chartFiles(id)

@@ -1,18 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { hasManifest, readManifest } from './manifest.ts'
-
-/** What `export` and `report` write into a results folder unless they are given another place. */
-const exported = [
-  'long.csv',
-  'runs.dat',
-  'summary.dat',
-  'levels.dat',
-  'runs.parquet',
-  'requests.csv',
-  'observations.csv',
-  'report.html',
-]
+import { exportNames, listOf } from './write-guard.ts'
 
 /** How far the times of files may be from the clock, ms: FAT rounds them to 2 s. */
 const timeResolution = 2000
@@ -31,7 +20,8 @@ export function outdatedFiles(folder: string): string[] {
   const paths = existsSync(charts) ? readdirSync(charts, { recursive: true, encoding: 'utf8' }) : []
   // Only files in subfolders of `charts`: a sweep redraws those directly in it.
   const figures = paths.map((path) => path.replaceAll('\\', '/')).filter((path) => /\/.*\./.test(path))
-  return [...figures.sort().map((path) => `charts/${path}`), ...exported].filter(
-    (path) => changed(path) < changed('summary.csv'),
+  const own = listOf(folder)
+  return [...figures.sort().map((path) => `charts/${path}`), ...exportNames].filter(
+    (path) => changed(path) < changed('summary.csv') && own.hashesOf(path).length > 0,
   )
 }

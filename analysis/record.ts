@@ -248,6 +248,8 @@ export interface StudyDescription {
   readonly control?: readonly string[]
   /** Planned replications of each design point; the fewest when `replicationRule` lets precision decide. */
   readonly replications: number
+  /** Present after `extend`: the replications of each design point, by its id. Later sweeps keep them. */
+  readonly extended?: Readonly<Record<string, number>>
   /** Present when precision decides how many replications there are. */
   readonly replicationRule?: ReplicationRule
   /** Root seed. */

@@ -106,7 +106,8 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     await runCheaply('run', 'shop.yaml', 'web.work=1ms', '--otlp', 'spans.jsonl', '--otlp-sample', '50%')
     const { rate, unmeasured } = JSON.parse(await runCheaply('import', 'spans.jsonl', '--no-chart', '--json'))
     expect([rate, Object.keys(unmeasured)]).toEqual([expect.closeTo(50, -1), ['web']])
-    expect((await runHere('import', 'spans.jsonl')).err).toContain('imported.yaml already exists')
+    copy.write('imported.yaml', 'title: Mine\n')
+    expect((await runHere('import', 'spans.jsonl')).err).toContain('imported.yaml, which has been edited')
   })
 
   it('rejects a false claim', () => {

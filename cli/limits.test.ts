@@ -67,7 +67,7 @@ it('refuses a huge value of every option that is a count', () => {
     '--servers',
     '--until-event',
   ]
-  const ofCommands = ['best --at-most', 'best --replications', 'extend --by', 'rare --replications']
+  const ofCommands = ['rare --replications']
   const counts = makeProgram().commands.flatMap((command) =>
     command.options
       .filter(({ flags, long }) => flags.endsWith('<n>') && !others.includes(long!))

@@ -79,6 +79,8 @@ async function drawPanels(figure: Figure): Promise<Panels> {
   const { chart, data, grid } = figure
   const spec = panelsSpec(chart, data, grid)
   const { compile } = await import('vega-lite')
+  // A large chart takes seconds in all. Between its drawings, a command handles ^C and a page its input.
+  await new Promise((resolve) => setTimeout(resolve))
   try {
     const { spec: compiled } = compile(spec as unknown as Parameters<typeof compile>[0])
     return withSharedTitles({ chart, data, grid, ...(await drawVega({ ...compiled, padding: 0 }, grid.look.font)) })

@@ -5,8 +5,9 @@
  * DuckDB is an optional dependency, loaded on first use. A query cannot change the results; only `writeParquet` writes.
  * @module
  */
-import { mkdirSync } from 'node:fs'
-import { dirname, resolve } from 'node:path'
+import { join } from 'node:path'
+import { writeWholeFile } from '../atomic-file.ts'
+import { chunksOf } from '../own-files.ts'
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { AnalysisError } from '../errors.ts'
 import type { Results } from '../manifest.ts'
@@ -49,9 +50,11 @@ export async function writeParquet(
   loadDuckDb?: LoadDuckDb,
 ): Promise<void> {
   const query = withoutComments(sql).trim().replace(/;+$/, '')
-  const copy = `COPY (${query}) TO ${sqlText(path)} (FORMAT parquet, COMPRESSION zstd)`
-  mkdirSync(dirname(resolve(path)), { recursive: true })
+  using scratch = scratchFolder('parquet')
+  const draft = join(scratch.path, 'answer.parquet')
+  const copy = `COPY (${query}) TO ${sqlText(draft)} (FORMAT parquet, COMPRESSION zstd)`
   await withTables(folders, sql, loadDuckDb, (connection) => connection.run(copy))
+  writeWholeFile(path, chunksOf(draft))
 }
 
 async function withTables<T>(

@@ -7,7 +7,7 @@
  */
 import { extname } from 'node:path'
 import { InvalidArgumentError, Option } from 'commander'
-import { checkWritable } from '../../analysis/atomic-file.ts'
+import { checkFolder, reserveOutput } from '../../analysis/write-guard.ts'
 import { runOptions, type Settings } from '../../analysis/command-line.ts'
 import type { EventListKind } from '../../engine/index.ts'
 import type { FilesRead } from '../../experiments/inputs/user-model/compile.ts'
@@ -150,9 +150,9 @@ function shardOf(text: string): Shard {
   }
 }
 
-/** Refuses a file that cannot be written, before the command does its work. */
+/** Refuses a file that cannot be written or must not be replaced, before the command does its work. */
 export function outputFile(path: string): string {
-  checkWritable(path, 'file')
+  reserveOutput(path)
   return path
 }
 
@@ -165,7 +165,7 @@ export function csvFile(path: string): string {
 
 /** The same for a folder. */
 export function outputFolder(path: string): string {
-  checkWritable(path, 'folder')
+  checkFolder(path)
   return path
 }
 

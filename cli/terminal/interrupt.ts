@@ -26,19 +26,24 @@ export async function interruptible<T>(task: (signal: AbortSignal) => Promise<T>
   }
 }
 
+/** The signals of the tasks that handle ^C at present. One task may run within another. */
+const controllers = new Map<AbortController, string>()
+
+function onInterrupt(): void {
+  const [[outermost, what]] = [...controllers] as [[AbortController, string]]
+  if (outermost.signal.aborted) process.exit(exitCodes.interrupted)
+  note(`\n${what}; ^C again to stop at once.`)
+  for (const controller of controllers.keys()) controller.abort()
+}
+
 /** A signal that ^C aborts. `forget` restores the default handling of ^C. */
 export function interruption(what = 'Stopping'): { readonly signal: AbortSignal; readonly forget: () => void } {
   const controller = new AbortController()
-  const listener = (): void => {
-    if (controller.signal.aborted) process.exit(exitCodes.interrupted)
-    note(`\n${what}; ^C again to stop at once.`)
-    controller.abort()
-  }
-  process.on('SIGINT', listener)
-  process.on('SIGTERM', listener)
+  if (controllers.size === 0) process.on('SIGINT', onInterrupt).on('SIGTERM', onInterrupt)
+  controllers.set(controller, what)
   const forget = (): void => {
-    process.off('SIGINT', listener)
-    process.off('SIGTERM', listener)
+    controllers.delete(controller)
+    if (controllers.size === 0) process.off('SIGINT', onInterrupt).off('SIGTERM', onInterrupt)
   }
   return { signal: controller.signal, forget }
 }

@@ -81,6 +81,11 @@ export const proposals: readonly Proposal[] = [
     message: /To draw it: (.*)/,
   },
   {
+    of: ['cli/commands/study/sweep-report.ts', 'chart'],
+    script: "meanwhile sweep queueing/mmc --vary servers=10,11 --replications 3 --out 'my out'",
+    message: /For a paper: (.*)/,
+  },
+  {
     of: ['cli/commands/models/new.ts', 'sweep'],
     script: "meanwhile new study 'my mmc' --from queueing/mmc",
     message: /Try: (.*)/,

@@ -1,11 +1,13 @@
 /**
  * The part of charts that needs Node: reads the tables of a results folder, and writes each chart in every format.
- * `pdf.ts` and `png.ts` convert the SVG, with the bundled font. `load-libraries.ts` preloads the libraries during a
- * sweep. `analysis/cache-record.ts` tells which charts are up to date.
+ * `pdf.ts` and `png.ts` convert the SVG, with the bundled font.
+ * `analysis/cache-record.ts` tells which charts are up to date.
  * @module
  */
+import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { writeWholeFile } from '../../atomic-file.ts'
 import type { QuantityReader } from '../../csv/factor-table.ts'
 import {
@@ -19,7 +21,7 @@ import {
 import { hasSavedMeasurements } from '../../csv/files/saved-measurements.ts'
 import { measuredFile, type MeasuredPoint } from '../../csv/measured.ts'
 import { AnalysisError } from '../../errors.ts'
-import { chartFiles, type ChartFiles, type Results, resultsOf } from '../../manifest.ts'
+import { chartFiles, type ChartFiles, pathsOfChart, type Results, resultsOf } from '../../manifest.ts'
 import type { StudyDescription } from '../../record.ts'
 import type { SummaryRow } from '../../summary.ts'
 import { chartTexts, drawChart, drawFigure, type Drawing } from '../draw-chart.ts'
@@ -32,10 +34,9 @@ import { networksFile, parseNetworks } from '../map/networks.ts'
 import { readChart } from '../read-chart.ts'
 import { drawTable } from '../table/table-text.ts'
 import { outdatedFiles } from '../../outdated-files.ts'
+import { checkFolder, claimFolder } from '../../write-guard.ts'
 import { CacheRecord } from '../../cache-record.ts'
 import type { ChartSources } from '../chart-sources.ts'
-
-export { loadLibraries } from './load-libraries.ts'
 
 /** Which files of a chart there are: drawings, its Vega-Lite specification, the texts of a table, and the CSV of exactly what is drawn. */
 export const chartFormats = ['svg', 'pdf', 'png', 'spec', 'tex', 'md', 'data'] as const
@@ -67,6 +68,10 @@ export interface DrawOptions {
   readonly readQuantity?: QuantityReader | undefined
   /** @internal Identifies the code that draws. With it, charts whose files are up to date are not drawn again. */
   readonly build?: string | undefined
+  /** @internal Writes the SVG, and of the other formats only the files that exist, so that none is out of date. */
+  readonly onlySvg?: boolean | undefined
+  /** @internal When it is aborted, no further file is written, and the charts that are complete are returned at once. */
+  readonly signal?: AbortSignal | undefined
 }
 
 /**
@@ -80,16 +85,34 @@ export interface DrawOptions {
  * @throws AnalysisError when the folder has no results, an id is not declared, or a chart cannot be drawn.
  */
 export async function drawCharts(results: string | Results, options: DrawOptions = {}): Promise<DrawnChart[]> {
-  const { readQuantity, measured } = options
+  const { readQuantity, measured, signal } = options
   const { folder: resultsDir, manifest } = resultsOf(results)
   const { study } = manifest
   const charts = chosenCharts(study, options)
   const summary = charts.length === 0 ? [] : readSummary(join(resultsDir, 'summary.csv'), { study, readQuantity })
   const sources = { ...chartSources(resultsDir, study, readQuantity), ...(measured && { measured: () => measured }) }
+  const { out = resultsDir } = options
+  const filesOf = (chart: Declared): string[] => pathsOfChart(chart.id, asWanted(chart, options).folder)
+  checkFolder(out, charts.flatMap(filesOf))
+  claimFolder(out)
   const drawn: DrawnChart[] = []
-  for (const chart of charts) drawn.push(await writeChart(resultsDir, study, chart, summary, sources, options))
+  const writeAll = async (): Promise<void> => {
+    for (const chart of charts) {
+      await pause(signal)
+      drawn.push(await writeChart(resultsDir, study, chart, summary, sources, options))
+    }
+  }
+  await Promise.race([writeAll(), ...(signal ? [once(signal, 'abort')] : [])]).catch((error: unknown) => {
+    if (signal?.aborted !== true) throw error
+  })
   return drawn
 }
+
+/**
+ * Lets the process handle ^C.
+ * @throws if the signal is aborted
+ */
+const pause = (signal: AbortSignal | undefined): Promise<void> => setImmediate(undefined, { signal })
 
 /** A chart, or a figure of several. */
 type Declared = ChartSpec | FigureSpec
@@ -131,19 +154,19 @@ function asWanted(chart: Declared, { theme, size, measured }: DrawOptions): { ch
 
 /** Readers of the files beside the summary, each read at most once and only when a chart needs it. */
 export function chartSources(resultsDir: string, study: StudyDescription, readQuantity?: QuantityReader): ChartSources {
-  const once = <T>(name: string, read: (path: string) => T): (() => T) | undefined => {
+  const reader = <T>(name: string, read: (path: string) => T): (() => T) | undefined => {
     const path = join(resultsDir, name)
     let content: { readonly value: T } | undefined
     return existsSync(path) ? () => (content ??= { value: read(path) }).value : undefined
   }
-  const runs = once('runs.csv', (path) => readRuns(path, study))
-  const series = once('series.csv', (path) => readSeries(path, { study, readQuantity }))
-  const theory = once('theory.csv', (path) => readTheory(path, { study, readQuantity }))
-  const distributions = once('distributions.csv', (path) => readDistributions(path, { study, readQuantity }))
+  const runs = reader('runs.csv', (path) => readRuns(path, study))
+  const series = reader('series.csv', (path) => readSeries(path, { study, readQuantity }))
+  const theory = reader('theory.csv', (path) => readTheory(path, { study, readQuantity }))
+  const distributions = reader('distributions.csv', (path) => readDistributions(path, { study, readQuantity }))
   const measured = hasSavedMeasurements(resultsDir)
-    ? once(measuredFile, (path) => readMeasured(path, { study }))
+    ? reader(measuredFile, (path) => readMeasured(path, { study }))
     : undefined
-  const networks = once(networksFile, (path) => parseNetworks(readFileSync(path, 'utf8'), path))
+  const networks = reader(networksFile, (path) => parseNetworks(readFileSync(path, 'utf8'), path))
   return {
     ...(networks && { networks }),
     ...(runs && { runs }),
@@ -209,9 +232,12 @@ async function writeChart(
   sources: ChartSources,
   options: DrawOptions,
 ): Promise<DrawnChart> {
-  const { formats = chartFormats, out = resultsDir, build } = options
+  const { out = resultsDir, build, onlySvg, signal } = options
   const { chart, folder } = asWanted(declared, options)
   const names = chartFiles(chart.id, folder)
+  const isWanted = (format: ChartFormat): boolean =>
+    !onlySvg || format === 'svg' || existsSync(join(out, names[format]))
+  const { formats = chartFormats.filter(isWanted) } = options
   const record =
     build === undefined
       ? undefined
@@ -227,7 +253,10 @@ async function writeChart(
   const files: string[] = []
   for (const format of chartFormats) {
     if (!formats.includes(format) || contents[format] === undefined) continue
-    writeWholeFile(join(out, names[format]), await contents[format]())
+    await pause(signal)
+    const content = await contents[format]()
+    await pause(signal)
+    writeWholeFile(join(out, names[format]), content)
     files.push(names[format])
   }
   writeWholeFile(join(out, names.caption), `${caption}\n`)

@@ -1,5 +1,7 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { checkFolder, claimFolder } from '../../../analysis/write-guard.ts'
 import { pageAt } from '../../../experiments/explorer/site.ts'
 import { distRoot, packageRoot } from '../../../models/framework/package-root.ts'
 import { buildMissingExplorer } from '../../build-explorer.ts'
@@ -29,17 +31,13 @@ export function pageFile(file: string, site?: URL): Buffer | string {
 }
 
 /**
- * Writes the explorer into a folder that is new, empty, or holds an earlier copy.
+ * Writes the explorer into a folder.
  * @returns the number of files
  */
 export function exportPage(folder: string, site?: URL): number {
   const files = pageFiles()
-  const isExplorer = ['index.html', 'worker.js', 'engine.js'].every((file) => existsSync(join(folder, file)))
-  if (existsSync(folder) && !isExplorer && (!statSync(folder).isDirectory() || readdirSync(folder).length > 0))
-    throw new Error(`--export is "${folder}", which holds something else: name a new or empty folder.`)
-  for (const file of files) {
-    mkdirSync(dirname(join(folder, file)), { recursive: true })
-    writeFileSync(join(folder, file), pageFile(file, site))
-  }
+  checkFolder(folder, files)
+  claimFolder(folder)
+  for (const file of files) writeWholeFile(join(folder, file), pageFile(file, site))
   return files.length
 }

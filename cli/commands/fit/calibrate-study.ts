@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync } from 'node:fs'
-import { basename, dirname, join, relative, resolve } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { pathsOfChart } from '../../../analysis/manifest.ts'
+import { checkResults } from '../../../analysis/write-guard.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { displayUnit, formatValue } from '../../../analysis/format.ts'
 import {
@@ -90,6 +91,7 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
   const { limits } = given.study.rules
   const executor = await chosenExecutor(Infinity, { ...options, limits, expectsOverload: true })
   const results = options.results ?? join('results', `${given.study.name}-calibration`)
+  if (options.chart !== false) checkResults(results, pathsOfChart('calibration'))
   const { signal, forget } = interruption()
   try {
     const running = { executor, signal, folder: join(results, '.search'), notice: note }
@@ -145,10 +147,6 @@ function checkOptions(name: string | undefined, { measured, unknown, servers, ou
     throw new Error(`--servers is for use without a study. With one, name the part: --set web.servers=${servers}`)
   if (out === undefined) return
   if (!isYaml(out)) throw new Error(`--out ${out}: expected the name of a study file, such as calibrated.yaml.`)
-  if (name === undefined && existsSync(out))
-    throw new Error(`${out} already exists. Choose another name, or delete it first.`)
-  if (name !== undefined && resolve(out) === resolve(name))
-    throw new Error(`--out ${out}: this would overwrite the input study: choose another name.`)
 }
 
 /** How to read logs. `--pattern` and `--unit` override the key `logs` of the study. */
@@ -202,7 +200,6 @@ function write(
   logs?: LogOptions,
 ): void {
   const further = { set: assignments(options.set), measured: from(out, options.measured), logs }
-  mkdirSync(dirname(out), { recursive: true })
   writeWholeFile(out, calibratedText(text, study, found, further))
   const missing = copyInputs(study.file, files, dirname(out))
   if (missing.length > 0) warn(`${out} reads ${missing.join(', ')}, which could not be copied to its folder.`)

@@ -1,7 +1,6 @@
-import { existsSync, mkdirSync } from 'node:fs'
-import { dirname } from 'node:path'
 import { getHeapStatistics } from 'node:v8'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { reserveOutput } from '../../../analysis/write-guard.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { many } from '../../../analysis/methods/words.ts'
 import { parseJoin } from '../../../experiments/inputs/measurements/cluster/join.ts'
@@ -43,8 +42,8 @@ const bytesPerSpan = 250
 export async function importAndReport(traces: readonly string[], options: ImportOptions): Promise<void> {
   const { out } = options
   if (!/\.ya?ml$/i.test(out)) throw new Error(`--out ${out}: expected the name of a study file, such as shop.yaml.`)
-  if (existsSync(out) && options.force !== true)
-    throw new Error(`${out} already exists. Choose another name with --out, or replace it with --force.`)
+  const chartFile = out.replace(/\.\w+$/, '-errors.svg')
+  for (const file of options.chart === false ? [out] : [out, chartFile]) reserveOutput(file, options.force)
   const evidence = evidenceOf(options)
   const spans = loadSpans(traces)
   const most = Math.floor(getHeapStatistics().heap_size_limit / bytesPerSpan)
@@ -58,7 +57,6 @@ export async function importAndReport(traces: readonly string[], options: Import
     evidence,
   )
   const { comparisons, notes, fit } = result
-  mkdirSync(dirname(out), { recursive: true })
   writeWholeFile(out, text)
   print(
     options.json === true
@@ -67,7 +65,7 @@ export async function importAndReport(traces: readonly string[], options: Import
   )
   if (notes.length > 0) note(`\n${notes.join('\n')}`)
   if (fit !== 'fits') process.exitCode = exitCodes.incomplete
-  const chart = options.chart !== false && comparisons.length > 0 && out.replace(/\.\w+$/, '-errors.svg')
+  const chart = options.chart !== false && comparisons.length > 0 && chartFile
   if (chart !== false) writeWholeFile(chart, await errorChart(shownOf(comparisons)))
   const objective = `users.p99Latency <= ${roundedQuantity(2 * (comparisons[0]?.p99.simulated || 0.5), 's', 1)}`
   note(

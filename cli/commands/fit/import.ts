@@ -1,5 +1,4 @@
 import type { Command } from '../../options/command.ts'
-import { outputFile } from '../../options/options.ts'
 import type { ImportOptions } from './import-report.ts'
 
 export function addImport(program: Command): void {
@@ -22,8 +21,8 @@ export function addImport(program: Command): void {
       'fraction of the requests that were traced, such as 10% (default: as stated in the traces, or all)',
     )
     .option('--rate <rate>', 'in place of --sampling: the true rate of all requests, such as 200/s')
-    .option('--out <file>', 'the study to write', outputFile, 'imported.yaml')
-    .option('--force', 'overwrite the study file if it exists')
+    .option('--out <file>', 'the study to write', 'imported.yaml')
+    .option('--force', 'replace the study file and its chart, even if they are your own or edited')
     .option('--no-chart', 'draw no chart of the errors')
     .takes('json')
     .examples([

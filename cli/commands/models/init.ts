@@ -1,5 +1,7 @@
-import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { refuseToReplace } from '../../../analysis/write-guard.ts'
 import { packageRoot } from '../../../models/framework/package-root.ts'
 import { buildMissingExplorer } from '../../build-explorer.ts'
 import type { Command } from '../../options/command.ts'
@@ -31,6 +33,7 @@ async function init(given: string, { model }: { model: string }): Promise<void> 
     existsSync(join(folder, path)) ? [] : [{ path, text }],
   )
   const copy = isPortable(folder) ? undefined : await copyOfMeanwhile()
+  for (const path of [schemaFile, copy?.path ?? []].flat()) refuseToReplace(join(folder, path))
   const written = writeNew(folder, [...projectSkeleton(model), ...settings])
   if (copy !== undefined) written.push(writeCopy(folder, copy))
   const scripts = {
@@ -94,8 +97,7 @@ async function copyOfMeanwhile(): Promise<Copy> {
 /** @returns the path of the file from the working folder */
 function writeCopy(folder: string, { path, bytes }: Copy): string {
   const file = join(folder, path)
-  mkdirSync(dirname(file), { recursive: true })
-  writeFileSync(file, bytes)
+  writeWholeFile(file, bytes)
   // GitHub's .gitignore for Node excludes all tarballs.
   appendFileSync(join(dirname(file), '.gitignore'), '\n!meanwhile-*.tgz\n')
   return relative(process.cwd(), file)

@@ -9,7 +9,8 @@ import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
 import type { Results } from '../../../analysis/manifest.ts'
 import { parseQuantity } from '../../../models/framework/values/quantity.ts'
 import type { Command } from '../../options/command.ts'
-import { note, print, warn } from '../../terminal/terminal.ts'
+import { interruptible } from '../../terminal/interrupt.ts'
+import { note, print, stop, warn } from '../../terminal/terminal.ts'
 import { openResults, studyBehind, warnIfEdited } from './open-results.ts'
 import type { ChartKeys } from './asked-chart.ts'
 import type { ChartKind } from '../../../analysis/chart/chart-spec.ts'
@@ -116,7 +117,12 @@ type ResultsToDraw = Results & { readonly changed?: readonly string[] }
  * that the folder still reproduces.
  * @param scratch if given, takes a copy of the tables, and the folder stays as it is
  */
-async function withPresentCharts(given: string, results: Results, scratch: string | undefined): Promise<ResultsToDraw> {
+async function withPresentCharts(
+  given: string,
+  results: Results,
+  scratch: string | undefined,
+  signal: AbortSignal,
+): Promise<ResultsToDraw> {
   const { folder } = results
   const file = await studyBehind(given, results)
   if (file === undefined || !existsSync(join(folder, 'manifest.json'))) return results
@@ -137,7 +143,8 @@ async function withPresentCharts(given: string, results: Results, scratch: strin
   if (changed.length > 0) note(`New or changed in ${file}: ${changed.join(', ')}.`)
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   const { buildId } = await import('../../../experiments/run/store/code-hash.ts')
-  if (scratch === undefined) await drawCharts(folder, { ids: changed, readQuantity: parseQuantity, build: buildId() })
+  if (scratch === undefined)
+    await drawCharts(folder, { ids: changed, readQuantity: parseQuantity, build: buildId(), signal })
   return { ...resultsOf(scratch ?? folder), changed }
 }
 
@@ -168,7 +175,8 @@ async function withOtherChart(given: string, results: Results, other: ChartSpec,
 async function loadAhead(): Promise<void> {
   await import('../../../experiments/study/files/load-study.ts')
   await import('../../../experiments/run/sweep/adopt-charts.ts')
-  await (await import('../../../analysis/chart/files/draw-charts.ts')).loadLibraries()
+  await import('../../../analysis/chart/files/draw-charts.ts')
+  await Promise.all([import('vega-lite'), import('pdfkit'), import('svg-to-pdfkit'), import('@resvg/resvg-js')])
 }
 
 async function chart(given: string, ids: string[], options: ChartCommandOptions): Promise<void> {
@@ -185,6 +193,10 @@ async function chart(given: string, ids: string[], options: ChartCommandOptions)
     return await repeatOnChange(study, words, { files: options.measured, startsAhead: true })
   }
   if (process.send !== undefined) await (await import('../study/watch.ts')).standBy(loadAhead)
+  await interruptible((signal) => draw(given, ids, options, signal))
+}
+
+async function draw(given: string, ids: string[], options: ChartCommandOptions, signal: AbortSignal): Promise<void> {
   const { theme, size, format, out, pattern, unit } = options
   if ((pattern ?? unit) !== undefined && options.measured === undefined)
     throw new Error('--pattern and --unit describe a log: name one with --measured.')
@@ -199,12 +211,19 @@ async function chart(given: string, ids: string[], options: ChartCommandOptions)
   const { scratchFolder } = await import('../../../analysis/scratch-folder.ts')
   using scratch = out === undefined && !isOther ? undefined : scratchFolder('chart')
   const results: ResultsToDraw = await (other === undefined
-    ? withPresentCharts(given, saved, scratch?.path)
+    ? withPresentCharts(given, saved, scratch?.path, signal)
     : withOtherChart(given, saved, other.chart, scratch!.path))
   const chosen = { ids: ids.length > 0 ? ids : undefined, theme, size, formats: format, out: out ?? saved.folder }
   const measured = options.measured && (await measuredPoints(results, options.measured, { pattern, unit }))
   const { buildId } = await import('../../../experiments/run/store/code-hash.ts')
-  const drawn = await drawCharts(results, { ...chosen, measured, readQuantity: parseQuantity, build: buildId() })
+  const drawn = await drawCharts(results, {
+    ...chosen,
+    measured,
+    readQuantity: parseQuantity,
+    build: buildId(),
+    signal,
+  })
+  if (signal.aborted) return stop('Stopped; run the same command to draw the other charts.')
   if (drawn.length === 0) warn('the study declares no charts. Choose one with --x and --y.')
   for (const { files, warnings } of drawn) {
     print(files.map((file) => join(chosen.out, file)).join('\n'))

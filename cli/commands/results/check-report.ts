@@ -17,7 +17,7 @@ import { bareLimits, limitsInOtherUnits } from '../../../experiments/study/metri
 import { readClaim } from '../../../experiments/study/metrics/read-claim.ts'
 import { table } from '../../terminal/table.ts'
 import { exitCodes, print, warn } from '../../terminal/terminal.ts'
-import { openResults, studyBehind, warnIfEdited } from './open-results.ts'
+import { openResults, refuseIfEdited, studyBehind, warnIfEdited } from './open-results.ts'
 import { repeatWarnings, withRemarks } from './program-warnings.ts'
 import { withRatioTerms } from '../../../experiments/study/metrics/derived-metrics.ts'
 import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
@@ -91,10 +91,11 @@ async function whatToCheck(
     )
   }
   if (claims.length === 0) throw new Error(`${where}: the list of claims is empty.`)
-  const behind = study === undefined ? await studyBehind(folder, results) : target
+  if (study !== undefined) await refuseIfEdited(target, folder)
+  const behind = study === undefined ? await studyBehind(folder, results) : undefined
   const isEdited = behind !== undefined && (await warnIfEdited(behind, folder))
   // A folder other than the study's own may be kept on purpose, so it gets only the warning.
-  const isOwn = study !== undefined || resolve(folder) === resolve('results', results.manifest.study.name)
+  const isOwn = resolve(folder) === resolve('results', results.manifest.study.name)
   return { results, claims, where, isEdited: isEdited && isOwn }
 }
 

@@ -23,7 +23,7 @@ export function addCheck(program: Command): void {
         '      within: 5%\n' +
         "A claim must hold at every combination of the factors it does not name. It passes if it is confirmed at the study's\n" +
         'confidence level, fails if it is refuted, and is undecided otherwise. Bare numbers are in s, B or bit/s.\n\n' +
-        'Exit codes: 0 all pass, 2 some undecided or the study was edited after its sweep, 3 some fail, 1 a claim or the results cannot be used.',
+        'Exit codes: 0 all pass, 2 some undecided or the folder is older than its study, 3 some fail, 1 a claim or the results cannot be used.',
     )
     .examples([
       ['meanwhile check results/queueing/mmc', 'check the claims saved with the results'],

@@ -47,11 +47,11 @@ it('does not let the results of an earlier study pass for those of its file', as
   expect(await run('check wait.yaml')).toMatchObject({ code: 0, err: '' })
   write(9)
   const warning = expect.stringContaining('has the results of an earlier wait.yaml, with other servers.')
-  expect(await run('check wait.yaml')).toMatchObject({ code: 2, err: warning })
-  expect(await run('export wait.yaml --long')).toMatchObject({ code: 0, err: warning })
+  expect(await run('check wait.yaml')).toMatchObject({ code: 1, out: '', err: warning })
+  expect(await run('export wait.yaml --long')).toMatchObject({ code: 1, err: warning })
   write(0)
   expect(await run('check wait.yaml')).toMatchObject({
-    code: 2,
+    code: 1,
     err: expect.stringContaining('as it is now cannot be read'),
   })
 })
@@ -97,12 +97,12 @@ it('packs all figures of a clone, whose files are written in the order of their 
   expect((await run('pack wait.yaml')).err).not.toContain('leaves out')
 })
 
-it('says when a sweep drops the replications that extend has added', { tags: 'long' }, async () => {
+it('keeps the replications that extend has added', { tags: 'long' }, async () => {
   // As a process, so that the manifest has its command line.
   execFileSync(process.execPath, [join(distRoot, 'cli/main.js'), 'extend', 'wait.yaml', '--by', '2'], {
     stdio: 'ignore',
   })
-  expect((await sweep()).err).toContain('extend --by 2 puts them back')
+  expect((await sweep()).out).toContain('14 runs (14 were there already)')
 })
 
 it('draws the charts that the study has now from the saved runs', { tags: 'long' }, async () => {
@@ -127,7 +127,8 @@ it.each(['queueing/gone', './gone.ts'])(
   'reads results without a warning if their model %s is missing',
   async (model) => {
     writeFileSync('wait.yaml', readFileSync('wait.yaml', 'utf8').replace('queueing/mmc', model))
-    expect(await run('export wait.yaml --long')).toMatchObject({
+    expect((await run('export wait.yaml --long')).err).toContain('as it is now cannot be read')
+    expect(await run('export results/wait --long')).toMatchObject({
       code: 0,
       err: expect.stringMatching(/^Written: .*\n$/),
     })

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { Option } from 'commander'
 import { outputFile } from '../../options/options.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
@@ -52,22 +52,15 @@ export function addExport(program: Command): void {
     .action(exportRuns)
 }
 
-const ownFiles = [
-  'manifest.json',
-  ...['runs', 'summary', 'estimates', 'series', 'distributions', 'levels', 'formulas'].map((name) => `${name}.csv`),
-]
-
 async function exportRuns(given: string, options: ExportOptions): Promise<void> {
   const results = await openResults(given)
   const { folder } = results
   const { study } = results.manifest
-  const own = ownFiles.find((name) => options.out !== undefined && resolve(options.out) === resolve(folder, name))
-  if (own !== undefined) throw new Error(`--out would replace ${own}, which is part of the results. Give another name.`)
   if (options.requests ?? options.observations) {
     await exportRows(results, options)
   } else if (options.parquet === true) {
     const { writeParquet } = await import('../../../analysis/query/query.ts')
-    const file = options.out ?? join(folder, 'runs.parquet')
+    const file = options.out ?? outputFile(join(folder, 'runs.parquet'))
     await writeParquet(file, 'SELECT * EXCLUDE (folder) FROM runs', [results])
     note(`Written: ${file}`)
   } else if (options.dat === true) {
@@ -86,7 +79,7 @@ async function exportRuns(given: string, options: ExportOptions): Promise<void> 
 async function exportRows(results: Results, { requests, observations, out }: ExportOptions): Promise<void> {
   if (out !== undefined && requests && observations)
     throw new Error('--out names one file, and --requests with --observations writes two. Export them one at a time.')
-  const pathOf = (name: string): string => out ?? join(results.folder, name)
+  const pathOf = (name: string): string => out ?? outputFile(join(results.folder, name))
   const { runsOfResults } = await import('../../../experiments/run/rows/files/write-rows.ts')
   const { saveRows } = await import('../run/row-files.ts')
   const { runs, total } = await runsOfResults(results)

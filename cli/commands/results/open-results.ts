@@ -14,7 +14,7 @@ import { note, warn } from '../../terminal/terminal.ts'
 
 /**
  * The folder of some results, given as that folder or as their study.
- * @throws when it is a study that has not been run
+ * @throws when it is a study that has not been run as it is now
  */
 export async function resultsFolder(given: string): Promise<string> {
   const isThere = existsSync(given)
@@ -30,33 +30,59 @@ export async function resultsFolder(given: string): Promise<string> {
       `No results of ${study.name} in ${folder}. Produce them with: ${commandLine(['meanwhile', 'sweep', given])}`,
     )
   }
-  await warnIfEdited(given, folder)
+  await refuseIfEdited(given, folder)
   return folder
 }
 
-/** Says so if some results are not those of a study as its file is now. @returns whether the file has been edited since */
-export async function warnIfEdited(given: string, folder: string): Promise<boolean> {
+/** How some results differ from their study as its file is now. */
+interface Difference {
+  readonly text: string
+  /** False if the results only lack some metrics, so that every number in them is still the study's. */
+  readonly isOutdated: boolean
+  readonly isModelMissing?: boolean
+}
+
+async function differenceOf(given: string, folder: string): Promise<Difference | undefined> {
   const { hasManifest } = await import('../../../analysis/manifest.ts')
   const { changesSince, studyOfFolder } = await import('../../../experiments/run/store/study-of-folder.ts')
-  if (!hasManifest(folder)) return false
+  if (!hasManifest(folder)) return undefined
   const found = await studyOfFolder(given, folder).catch((error: Error) => error)
   if (found instanceof Error) {
-    // A file may hold nothing but claims, and results can be read without their model.
-    const isStudy = existsSync(given) && /^(model|system|variants):|defineStudy/m.test(readFileSync(given, 'utf8'))
-    if (!isStudy || 'isModelMissing' in found) return false
-    warn(`${folder} may be outdated, because ${given} as it is now cannot be read: ${found.message}`)
-    return true
+    // A file may hold nothing but claims.
+    const isStudy =
+      existsSync(given) && /^\W*(model|system|variants|vary|fix|run)\W*:|defineStudy/m.test(readFileSync(given, 'utf8'))
+    const text = `${folder} may be outdated, because ${given} as it is now cannot be read: ${found.message}`
+    return isStudy ? { text, isOutdated: true, isModelMissing: 'isModelMissing' in found } : undefined
   }
   const { study } = found
   const overrides = settingWords(study.description.set)
   if (overrides.length > 0) note(`${folder} was run with ${commandLine(overrides)}.`)
+  const { hasOtherSeries } = await import('../../../experiments/run/precision/files/wanted-runs.ts')
   const changed = changesSince(study, folder)
-  if (changed.length === 0) return false
+  if (['', 'metrics'].includes(changed.join()) && hasOtherSeries(study, folder)) changed.push('time series')
+  if (changed.length === 0) return undefined
   const again = commandLine(['meanwhile', 'sweep', given, ...overrides, '--out', folder])
   // A study without `measure` has all metrics of its model, which may have gained some.
-  const earlier = changed.join() === 'metrics' ? `${given} or of an earlier release` : given
-  warn(`${folder} has the results of an earlier ${earlier}, with other ${list(changed)}. Update them with: ${again}`)
+  const isOutdated = changed.join() !== 'metrics'
+  const earlier = isOutdated ? given : `${given} or of an earlier release`
+  const text = `${folder} has the results of an earlier ${earlier}, with other ${list(changed)}. Update them with: ${again}`
+  return { text, isOutdated }
+}
+
+/** For a command that was given a folder: says so if its study has been edited since. @returns whether it has */
+export async function warnIfEdited(study: string, folder: string): Promise<boolean> {
+  const difference = await differenceOf(study, folder)
+  // Results can be read without their model.
+  if (difference === undefined || difference.isModelMissing === true) return false
+  warn(difference.text)
   return true
+}
+
+/** For a command that was given a study. @throws if the results in a folder answer another question than the study asks now */
+export async function refuseIfEdited(study: string, folder: string): Promise<void> {
+  const difference = await differenceOf(study, folder)
+  if (difference?.isOutdated === true) throw new Error(difference.text)
+  if (difference !== undefined) warn(difference.text)
 }
 
 /** The study of some results: the one that was given, or the user's file that was swept into the folder, if it is still there. */

@@ -1,5 +1,3 @@
-import { mkdirSync } from 'node:fs'
-import { dirname } from 'node:path'
 import type { Simulation } from '../../../engine/index.ts'
 import { recordsOf } from '../../../experiments/run/executor/executor.ts'
 import { serialExecutor } from '../../../experiments/run/executor/serial.ts'
@@ -15,7 +13,6 @@ import { textFile } from './trace-file.ts'
  * @throws if either fails
  */
 export async function saveOtlp(path: string, study: SingleRunStudy, given: Omit<OtlpOptions, 'write'>): Promise<void> {
-  mkdirSync(dirname(path), { recursive: true })
   const file = textFile(path)
   const options = { ...given, write: (line: string) => file.write(`${line}\n`) }
   let writer: OtlpWriter | undefined

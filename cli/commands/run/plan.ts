@@ -1,4 +1,4 @@
-import { dirname, join, resolve } from 'node:path'
+import { dirname, join } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import type { Plan, SizedPlan } from '../../../experiments/questions/plan/plan.ts'
@@ -68,7 +68,7 @@ async function plan(name: string, options: PlanOptions): Promise<void> {
   const { until, within, atMost, json = false } = options
   if (options.for !== undefined && options.horizon !== undefined)
     throw new Error('--for and --horizon: a run ends with the load, so give one of them.')
-  const out = options.out === undefined ? undefined : outFile(options.out, name)
+  const out = options.out === undefined ? undefined : outFile(options.out)
   const load = options.load === undefined ? undefined : read('--load', () => readLoad(options.load!))
   const lasts = options.for === undefined ? undefined : read('--for', () => readLasting(options.for!))
   const prices = pricesOf(options.price)
@@ -95,14 +95,16 @@ async function plan(name: string, options: PlanOptions): Promise<void> {
   if (found.verdict !== 'enough') process.exitCode = exitCodes.incomplete
 }
 
+const chartOf = (file: string): string => file.replace(/\.ya?ml$/i, '.svg')
+
 /**
  * The study file that `--out` names, which may be a folder.
- * @throws if it is the input, or cannot be written
+ * @throws if it or its chart cannot be written, or must not be replaced
  */
-function outFile(out: string, study: string): string {
-  const file = /\.ya?ml$/i.test(out) ? out : join(out, 'plan.yaml')
-  if (resolve(file) !== resolve(study)) return outputFile(file)
-  throw new Error(`--out ${out}: this would overwrite the input study: choose another name.`)
+function outFile(out: string): string {
+  const file = outputFile(/\.ya?ml$/i.test(out) ? out : join(out, 'plan.yaml'))
+  outputFile(chartOf(file))
+  return file
 }
 
 /** Writes the study of a plan, with the files that it reads, and its chart beside it. */
@@ -110,7 +112,7 @@ async function write(found: Plan, file: string): Promise<void> {
   const { studyOfPlan } = await import('../../../experiments/questions/plan/comparison.ts')
   const { studyText } = await import('../../../experiments/study/text/study-text.ts')
   const { copyInputs } = await import('../../../experiments/questions/plan/copy-inputs.ts')
-  const chart = `${file.replace(/\.ya?ml$/i, '')}.svg`
+  const chart = chartOf(file)
   writeWholeFile(file, studyText(studyOfPlan(found)))
   const { study, files } = found.scenario
   const missing = copyInputs(study.file, files, dirname(file))

@@ -77,10 +77,15 @@ export function addRun(program: Command): void {
     .addOption(
       rowsOption('--observations <file>', 'write CSV with every value that the statistics record, and its time'),
     )
-    .option('--trace <file>', 'write an event trace of one run: .json for https://ui.perfetto.dev, .log for text')
+    .option(
+      '--trace <file>',
+      'write an event trace of one run: .json for https://ui.perfetto.dev, .log for text',
+      outputFile,
+    )
     .option(
       '--trace-code <file>',
       'write the log, calls and timers of your code in one run (- for the terminal), and show what a request waited for',
+      (path) => (path === '-' ? path : outputFile(path)),
     )
     .option(
       '--messages <file>',

@@ -1,5 +1,5 @@
-import { closeSync, openSync, writeSync } from 'node:fs'
 import { extname } from 'node:path'
+import { WholeFile } from '../../../analysis/atomic-file.ts'
 import { ChromeTrace, LineTrace, type Trace } from '../../../engine/index.ts'
 
 /** Characters gathered before the file is written to. */
@@ -15,9 +15,6 @@ export interface TraceFile {
    */
   close(time: number): void
 }
-
-/** The file cannot be written. */
-export class TraceFileError extends Error {}
 
 /**
  * Opens a file for the trace of one run; the extension says in which form.
@@ -43,37 +40,26 @@ export function openTraceFile(path: string, title: string): TraceFile {
 }
 
 /**
- * A file that is written in chunks.
- * @throws {TraceFileError}
+ * A file that is written in chunks. If the command ends first, as after a second ^C, it has what was written until then.
+ * @throws AnalysisError
  */
 export function textFile(path: string): { write: (text: string) => void; close(): void } {
   let pending = ''
-  const file = tried(() => openSync(path, 'w'))
+  const file = new WholeFile(path)
+  process.once('exit', close)
 
   function write(text: string): void {
     pending += text
-    if (pending.length >= CHUNK) flush()
+    if (pending.length < CHUNK) return
+    file.write(pending)
+    pending = ''
   }
 
   function close(): void {
-    flush()
-    closeSync(file)
-  }
-
-  function flush(): void {
-    const bytes = Buffer.from(pending)
-    pending = ''
-    tried(() => {
-      for (let written = 0; written < bytes.length;) written += writeSync(file, bytes, written)
-    })
-  }
-
-  function tried<T>(action: () => T): T {
-    try {
-      return action()
-    } catch (cause) {
-      throw new TraceFileError(`Cannot write the trace ${path}: ${(cause as Error).message}.`, { cause })
-    }
+    process.off('exit', close)
+    using closing = file
+    closing.write(pending)
+    closing.complete()
   }
 
   return { write, close }

@@ -6,7 +6,7 @@ import { planOf, type RunSpec } from '../../../experiments/study/design/plan.ts'
 import { singleRun } from '../../../experiments/study/files/named-model.ts'
 import { loadModel } from '../../../models/framework/catalogue/registry.ts'
 import { simulate } from '../../../models/framework/model/simulate.ts'
-import { openTraceFile, TraceFileError } from './trace-file.ts'
+import { openTraceFile } from './trace-file.ts'
 import { watchRun } from './watched-run.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-trace-'))
@@ -57,6 +57,6 @@ describe('a run under observation', () => {
 describe('a trace file', () => {
   it('must say its form by its extension, and must be writable', () => {
     expect(() => openTraceFile('run.txt', '')).toThrow(/run\.txt: expected a name that ends in \.json .* or \.log/)
-    expect(() => openTraceFile(join(folder, 'none', 'run.log'), '')).toThrow(TraceFileError)
+    expect(() => openTraceFile(join(import.meta.filename, 'run.log'), '')).toThrow(/Cannot write .*run\.log/)
   })
 })

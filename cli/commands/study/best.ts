@@ -4,7 +4,7 @@ import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { Judgement } from '../../../experiments/run/precision/until-best.ts'
 import type { Command } from '../../options/command.ts'
 import { addExecutorOptions } from '../../options/executor-options.ts'
-import { fraction, overridesOf, positiveInteger } from '../../options/options.ts'
+import { fraction, overridesOf, runCount } from '../../options/options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 import type { CheapestOptions } from './cheapest.ts'
 
@@ -64,11 +64,11 @@ export function addBest(program: Command): void {
       "required probability of a correct answer (default: the study's confidence level, 95%)",
       fraction,
     )
-    .option('--at-most <n>', 'maximum number of replications per design point', positiveInteger, 1000)
+    .option('--at-most <n>', 'maximum number of replications per design point', runCount, 1000)
     .option(
       '--replications <n>',
       'with --minimise: minimum number of replications for the answer; at least 10 are always run',
-      positiveInteger,
+      runCount,
     )
     .takes('set', 'seed', 'warmUp', 'horizon', 'json', 'out', 'jobs', 'fresh', 'eventList', 'memory')
     .examples([

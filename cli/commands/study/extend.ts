@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Command } from '../../options/command.ts'
 import type { ExecutorChoice } from '../../options/executor-options.ts'
-import { positiveInteger } from '../../options/options.ts'
+import { runCount } from '../../options/options.ts'
 
 interface ExtendOptions extends ExecutorChoice {
   by: number
@@ -12,7 +12,7 @@ export function addExtend(program: Command): void {
     .command('extend')
     .argument('<study>', 'path of a study file, or name of a bundled study')
     .description('add replications to a finished sweep, keeping the existing runs')
-    .requiredOption('--by <n>', 'number of replications to add to every design point', positiveInteger)
+    .requiredOption('--by <n>', 'number of replications to add to every design point', runCount)
     .takes('out', 'jobs', 'eventList', 'memory', 'sameCode')
     .examples([
       ['meanwhile extend queueing/mmc --by 20', '20 more replications of every design point'],

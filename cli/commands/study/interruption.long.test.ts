@@ -151,3 +151,20 @@ describe('a model that goes wrong at its last design point, after the main threa
     expect(status).toBe(2)
   })
 })
+
+describe('^C while charts are drawn', () => {
+  const sweep = ['sweep', 'threads/thread-pool', '--vary', 'threads=1..300', '--warm-up', '1s', '--horizon', '2s']
+
+  it.each([
+    ['sweep', [...sweep, '--replications', '3', '--out', 'drawn'], 'svg'],
+    ['chart', ['chart', 'drawn'], 'pdf'],
+  ])('ends %s with code 130 before the last chart', async (_, words, format) => {
+    const child = copy.start(...words)
+    const ended = new Promise<number | null>((resolve) => child.on('close', resolve))
+    while (!existsSync(file('drawn', 'charts', `throughput.${format}`)) && child.exitCode === null) await setTimeout(5)
+    child.kill('SIGINT')
+    expect(await ended).toBe(130)
+    expect(existsSync(file('drawn', 'summary.csv'))).toBe(true)
+    expect(existsSync(file('drawn', 'charts', `coreUtilisation.${format}`))).toBe(false)
+  })
+})

@@ -1,10 +1,16 @@
 /** Which results folder belongs to a study, and which study to a folder. */
-import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, realpathSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { parse } from 'yaml'
 import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
+import { holdsResults } from '../../../analysis/unlisted-results.ts'
+import { checkFolder, listOf } from '../../../analysis/write-guard.ts'
 import {
   folderOfResults,
+  hasSameText,
+  originName,
   originOf,
+  savedText,
   savedStudyIn,
   savedStudyName,
   type StudyToSave,
@@ -43,22 +49,51 @@ export function ownFolder(
 /**
  * The folder in which a study is saved with its results: `out`, or else `results/<name>`, with a number if that has
  * another study.
- * @throws Error when `out` has another study, unless `fresh` may delete that
+ * @throws Error when `out` has a study that differs in more than its extent, unless `fresh` may delete that
  */
 export function folderToSave(study: StudyToSave, { out, fresh = false }: { out?: string; fresh?: boolean }): string {
   if (out === undefined) {
     const usual = join('results', ...study.name.split('/'))
     let folder = usual
-    for (let count = 2; hasOtherStudy(folder, study); count++) folder = `${usual}-${count}`
+    const isFree = (one: string): boolean =>
+      isVacant(one, study) || hasSameText(one, study.text) || isSavedIn(one, study, 'charts')
+    for (let count = 2; !isFree(folder); count++) folder = `${usual}-${count}`
+    checkFolder(folder, [originName])
     return folder
   }
-  const file = join(out, savedStudyName)
-  if (existsSync(file) && originOf(file) === undefined)
-    throw new Error(`The sweep would replace your file ${file}. Choose another folder with --out.`)
-  if (fresh || !hasOtherStudy(out, study)) return out
+  checkFolder(out, hasSameText(out, study.text) ? [originName] : [savedStudyName, originName])
+  if (fresh || isVacant(out, study) || hasSameText(out, study.text) || isSavedIn(out, study, 'extent')) return out
   throw new Error(
     `The results folder "${out}" holds another study. Choose another folder with --out, or give --fresh to delete those results and their ${savedStudyName}.`,
   )
+}
+
+/** The name of a study that a sweep has saved, if it is to be swept into that folder again. */
+export function nameInPlace(file: string, out = dirname(file)): string | undefined {
+  return resolve(out) === resolve(dirname(file)) ? originOf(file)?.name : undefined
+}
+
+/**
+ * Whether a sweep has saved a study in a folder, and nobody has edited it since.
+ * @param but in what the saved study may differ
+ */
+export function isSavedIn(folder: string, { text }: StudyToSave, but: 'charts' | 'extent'): boolean {
+  const essence = (one: string): string => {
+    const { charts: _, ...content } = parse(one) as Content
+    return JSON.stringify(but === 'charts' ? content : withoutExtent(content))
+  }
+  return listOf(folder).has(savedStudyName) && essence(savedText(folder)!) === essence(text)
+}
+
+type Content = Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>
+
+/** A study without its levels, replications, metrics and figures. Its runs are still valid after a change of those. */
+function withoutExtent({ vary = {}, variants, run = {}, ...content }: Content): unknown {
+  const { replications: _, ...length } = run
+  const rest = Object.entries(content).filter(
+    ([key]) => !['measure', 'figures', 'measured', 'names', 'styles'].includes(key),
+  )
+  return [Object.keys(vary), variants === undefined, length, rest]
 }
 
 /** The default folders of the other sweeps over the same factors, whose runs a sweep into `out` can reuse. */
@@ -70,11 +105,8 @@ export function siblingsOf({ name }: StudyToSave, out: string): string[] {
   return folders.includes(out) ? folders.filter((one) => one !== out && hasManifest(one)) : []
 }
 
-/** The comment at the top has the command, which may be spelt in several ways. */
-const withoutHeader = (text: string): string => text.replace(/^(?:#.*\n)*/, '')
-
-function hasOtherStudy(folder: string, { text }: StudyToSave): boolean {
-  const file = join(folder, savedStudyName)
-  if (existsSync(file)) return withoutHeader(readFileSync(file, 'utf8')) !== withoutHeader(text)
-  return existsSync(folder) && readdirSync(folder).some((name) => /^(journal\..*ndjson|manifest\.json)$/.test(name))
+/** Whether a folder has no study and no results. If it has lost its study, the name of its results decides. */
+function isVacant(folder: string, { name }: StudyToSave): boolean {
+  if (savedText(folder) !== undefined) return false
+  return !holdsResults(folder) || originOf(join(folder, savedStudyName))?.name === name
 }

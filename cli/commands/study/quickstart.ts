@@ -1,5 +1,6 @@
 import { Option } from 'commander'
 import type { OverviewEntry } from '../../../analysis/report/overview.ts'
+import { checkFolder } from '../../../analysis/write-guard.ts'
 import type { Command } from '../../options/command.ts'
 import { makeExecutor } from '../../options/executor-options.ts'
 import { outputFolder } from '../../options/options.ts'
@@ -37,6 +38,7 @@ async function quickstart({ jobs, out, all, main }: Options): Promise<void> {
   const { runSweep, reportFailures } = await import('./sweep-report.ts')
   const printIndented = (text: string): void => print(`  ${wrapped(text, 2, width)}`)
   const studies = quickstartStudies(out, all ? 'all' : main ? 'main' : 'areas')
+  checkFolder(out, ['index.html'])
   const entries: OverviewEntry[] = []
   // The threads stay from study to study, so that they load and optimise the engine once. Idle ones end with the command.
   const { close: _, ...threads } = await makeExecutor({ jobs }, out)

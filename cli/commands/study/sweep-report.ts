@@ -45,7 +45,7 @@ const listedFailures = 5
 export async function runSweep(
   study: AllocatedStudy | VariantStudy<AllocatedStudy>,
   out: string,
-  options: ExecutorChoice & Partial<Pick<VariantOptions, 'again' | 'command'>>,
+  options: ExecutorChoice & Partial<Pick<VariantOptions, 'again' | 'command' | 'automatic'>>,
   given?: Executor,
 ): Promise<SweepResult> {
   const { command = givenCommand() } = options
@@ -57,15 +57,16 @@ export async function runSweep(
       begun.add(variant.name)
       return runSweep(variant.study, where.out, { ...options, ...where, fresh }, given)
     }
-    return sweepVariants(study, { ...options, out, command, sweepOne })
+    return await interruptible((signal) => sweepVariants(study, { ...options, out, command, sweepOne, signal }))
   }
-  const { fresh, shard, reuse, sameCode } = options
+  const { fresh, shard, reuse, sameCode, automatic } = options
   const chosen = {
     out,
     fresh,
     shard,
     reuse,
     sameCode,
+    automatic,
     command,
     notice: (text: string) => note(ofVariant(study, text)),
   }
@@ -82,11 +83,11 @@ export async function runSweep(
 }
 
 /** Reports the outcome of a sweep, writes the effects that its design was made for, and sets the exit code. */
-export function reportSweep(result: SweepResult, asked: Study | VariantStudy): void {
+export function reportSweep(result: SweepResult, asked: Study | VariantStudy, hasAutomaticCharts = false): void {
   result.description.doubts?.forEach(warn)
-  printResult(result)
+  printResult(result, hasAutomaticCharts)
   reportReplay(result, asked)
-  if (!result.complete) return
+  if (!result.complete || result.isStopped) return
   // The ids of its points may be those of earlier results.
   const study = { ...asked, description: result.description }
   const { each = [result] } = result
@@ -136,10 +137,11 @@ function reportReplay(result: SweepResult, asked: Study | VariantStudy): void {
   note(replayText([study.file, ...set], description.seed, failures[0]!))
 }
 
-function printResult(result: SweepResult): void {
+function printResult(result: SweepResult, hasAutomaticCharts: boolean): void {
   if (result.shard !== undefined && result.left === 0) return reportShard(result, result.shard)
   const { out, description, points, total, reused, saved, complete } = result
   if (!complete) return stop(`${saved} of ${total} runs saved in ${out}; run the same command to resume.`)
+  if (result.isStopped) return stop(`The runs and tables are saved in ${out}; run the same command to draw the charts.`)
   const earlier = reused === 0 ? '' : ` (${reused} were there already)`
   const { replications, warmUp, warmUpRule } = description
   const made = points * replications === total ? ` x ${many(replications, 'replication')} =` : ','
@@ -167,8 +169,10 @@ function printResult(result: SweepResult): void {
     print(
       kind === 'table'
         ? `Table:   ${out}/charts/${id}.{tex,md,csv,txt}`
-        : `Chart:   ${out}/charts/${id}.{svg,pdf,png,${kind === 'map' ? '' : 'vl.json,'}csv,txt}`,
+        : `Chart:   ${out}/charts/${id}.{svg,${hasAutomaticCharts ? '' : `pdf,png,${kind === 'map' ? '' : 'vl.json,'}csv,`}txt}`,
     )
+  if (hasAutomaticCharts && description.charts.length > 0)
+    print(`For a paper: ${commandLine(['meanwhile', 'chart', out, '--format', 'pdf'])}`)
   for (const { id } of description.figures ?? []) print(`Figure:  ${out}/charts/${id}.{svg,pdf,png,txt}`)
   reportPrevious(result)
   result.warnings.forEach(warn)

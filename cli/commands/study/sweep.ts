@@ -5,6 +5,7 @@
  * imported only when they are needed. The sweep itself is in `experiments/run/sweep/`.
  * @module
  */
+import { dirname } from 'node:path'
 import { Option } from 'commander'
 import type { Command } from '../../options/command.ts'
 import { addExecutorOptions, type ExecutorChoice, wallTime } from '../../options/executor-options.ts'
@@ -12,6 +13,7 @@ import { moreNames, overridesOf, type SettingOptions } from '../../options/optio
 import { print } from '../../terminal/terminal.ts'
 import { withTypeCheck } from '../../terminal/type-check.ts'
 import { saveStudy } from '../../../experiments/study/files/saved-study.ts'
+import type { VariedStudy } from '../../../experiments/study/files/varied-study.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import type { VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
 import { assignments } from '../../options/assignments.ts'
@@ -111,16 +113,26 @@ async function sweepStudy(name: string, given: SweepCommandOptions): Promise<voi
       print(`Variant ${one.name}\n${await describePlan(one.study, `${out}/${one.folder}`, options)}\n`)
     return
   }
-  asked.save?.()
+  const { checkRoom } = await import('../../../experiments/run/sweep/check-room.ts')
+  // Before the study is saved, so that a refusal leaves nothing behind.
+  checkRoom(study, out)
+  const { varied } = asked
+  if (varied !== undefined) saveStudy(out, varied)
   const { runSweep, reportSweep } = await import('./sweep-report.ts')
-  await withTypeCheck(name, read, async () => reportSweep(await runSweep(study, out, options), study))
+  const automatic = varied?.withCharts && { hasNamedMetrics: options.metric !== undefined }
+  await withTypeCheck(name, read, async () => {
+    const result = await runSweep(study, out, { ...options, automatic })
+    if (varied?.withCharts)
+      saveStudy(out, { ...varied, text: varied.withCharts(result.description.charts.map(({ id }) => id)) })
+    reportSweep(result, study, automatic !== undefined)
+  })
 }
 
 /** The study to sweep. One that the options have made knows its results folder, and is saved there. */
 interface AskedStudy {
   readonly study: Study | VariantStudy
   readonly out: string | undefined
-  readonly save?: () => void
+  readonly varied?: VariedStudy
   /** The folders of earlier sweeps that may have some of its runs. */
   readonly reuse?: readonly string[]
 }
@@ -129,13 +141,22 @@ async function askedStudy(given: string, options: SweepCommandOptions, read: Set
   // With --real, --replications applies only to the real runs; the simulated ones keep the number in the study.
   const set = overridesOf(options.real === true ? { ...options, replications: undefined } : options)
   const { loadWholeStudy, readToSave } = await import('../../../experiments/study/files/load-study.ts')
-  if (options.vary.length === 0 && options.metric === undefined)
-    return { study: await loadWholeStudy(given, set, read), out: options.out }
+  const { folderToSave, isSavedIn, nameInPlace, siblingsOf } = await import('./own-folder.ts')
+  const ownName = nameInPlace(given, options.out)
+  const isVaried = options.vary.length > 0 || options.metric !== undefined
+  const asWritten = async (): Promise<AskedStudy> => ({
+    study: await loadWholeStudy(given, set, read),
+    out: options.out,
+  })
+  if (!isVaried && (ownName === undefined || Object.keys(set).length === 0)) return await asWritten()
   const { variedStudy } = await import('../../../experiments/study/files/varied-study.ts')
-  const { folderToSave, siblingsOf } = await import('./own-folder.ts')
   const vary = assignments(options.vary, '--vary')
-  const varied = await variedStudy(given, { vary, set, metrics: options.metric, mainMetrics: mainMetricsToWrite }, read)
-  const out = folderToSave(varied, options)
+  const made = await variedStudy(given, { vary, set, metrics: options.metric, mainMetrics: mainMetricsToWrite }, read)
+  // With the options that made it, or with more levels or replications, a saved study goes on in its own folder.
+  const goesOn = ownName !== undefined && isSavedIn(dirname(given), made, 'extent')
+  if (!goesOn && !isVaried) return await asWritten()
+  const varied = goesOn ? { ...made, name: ownName } : made
+  const out = goesOn ? dirname(given) : folderToSave(varied, options)
   const reuse = options.fresh === true ? [] : siblingsOf(varied, out)
-  return { study: await readToSave(varied, out, read), out, reuse, save: () => saveStudy(out, varied) }
+  return { study: await readToSave(varied, out, read), out, reuse, varied }
 }

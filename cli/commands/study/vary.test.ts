@@ -45,7 +45,27 @@ describe('sweep --vary', () => {
     const alone = parsed(await works('run', 'threads/thread-pool', 'threads=2', ...short, '--csv'))
     const swept = rowsOf('defaults/runs.csv').filter(({ threads }) => threads === '2')
     expect(swept.map(({ fingerprint }) => fingerprint)).toEqual(alone.map(({ fingerprint }) => fingerprint))
-    expect(existsSync('defaults/charts/meanResponse.pdf')).toBe(true)
+    expect(readdirSync('defaults/charts')).toEqual(['meanResponse.svg', 'meanResponse.txt'])
+  })
+
+  it('draws no metric that is constant, unless it is named', async () => {
+    const sweep = ['sweep', 'threads/thread-pool', '--vary', 'threads=1,2', ...short]
+    expect(await works(...sweep, '--out', 'varying')).not.toContain('charts/rejection')
+    await works('chart', 'varying', '--format', 'csv')
+    const ids = ['coreUtilisation', 'meanLatency', 'p99Latency', 'throughput']
+    expect(readdirSync('varying/charts')).toEqual(ids.flatMap((id) => [`${id}.csv`, `${id}.svg`, `${id}.txt`]))
+    await works(...sweep, '--metric', 'rejection', '--out', 'constant')
+    expect(existsSync('constant/charts/rejection.svg')).toBe(true)
+  })
+
+  it('renews the formats that chart has added', async () => {
+    await sweepPool('--vary', 'threads=1,2', '--out', 'renewed')
+    await works('chart', 'renewed', '--format', 'csv')
+    const drawn = text('renewed/charts/meanResponse.csv')
+    await sweepPool('--vary', 'threads=1,2,3', '--out', 'renewed')
+    expect(text('renewed/charts/meanResponse.csv')).not.toBe(drawn)
+    await sweepPool('--vary', 'threads=1,2', '--out', 'renewed')
+    expect(text('renewed/charts/meanResponse.csv')).toBe(drawn)
   })
 
   it('saves a study that gives the same bytes in place, and the same runs as a copy', async () => {
@@ -68,12 +88,12 @@ describe('sweep --vary', () => {
     expect(await sweepPool('--vary', 'cores=1,2')).toContain('(4 were there already)')
     expect(await sweepPool('--vary', 'cores=[1, 2]')).toContain('results/threads/thread-pool-by-cores/')
     expect(await sweepPool('--vary', 'cores=1,3')).toMatch(/\(2 were there already\)[^]*thread-pool-by-cores-2\//)
-    const other = ['sweep', 'threads/thread-pool', '--vary', 'cores=4,5', ...short, '--out']
+    const other = ['sweep', 'threads/thread-pool', '--vary', 'threads=4,5', ...short, '--out']
     expect(await refusal(...other, 'results/threads/thread-pool-by-cores')).toContain('holds another study')
     expect(tables('results/threads/thread-pool-by-cores')).toEqual(before)
     mkdirSync('own')
     writeFileSync('own/study.yaml', shop)
-    expect(await refusal(...other, 'own', '--fresh')).toContain('would replace your file')
+    expect(await refusal(...other, 'own', '--fresh')).toContain('own/study.yaml, which Meanwhile has not written')
   })
 
   it.each([
@@ -226,7 +246,7 @@ export default defineModel({
     symlinkSync('target.csv', 'link.csv')
     await works('run', 'rpc/retries', 'timeout=1us', 'attempts=1', ...short, '--requests', 'link.csv')
     expect(rowsOf('target.csv')[0]).toMatchObject({ outcome: 'timed-out' })
-    expect(await refusal('export', 'rpc', '--requests', '--out', 'rpc/runs.csv')).toContain('part of the results')
+    expect(await refusal('export', 'rpc', '--requests', '--out', 'rpc/runs.csv')).toContain('belongs to the results')
     expect(await refusal('run', 'rpc/retries', '--requests', 'attempts=2')).toContain('ends in .csv')
   })
 

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { type Columns, factorText } from '../../../analysis/csv/factor-table.ts'
+import { checkResults } from '../../../analysis/write-guard.ts'
 import { planSettings } from '../../study/design/plan.ts'
 import { runCode } from '../../run/store/code-hash.ts'
 import { idRuleOf } from '../../run/store/id-rule.ts'
@@ -32,6 +33,7 @@ export async function savedSearch(asked: CheapestQuestion, options: Options): Pr
   // A run is identified by all its parameters, so a search with --set can use the folder of a sweep with or without it.
   const plain = { study: study.name, model: study.description.model }
   const identity = fresh || otherResults(out, plain) === undefined ? plain : { ...plain, set: question.set }
+  checkResults(out, [designsFile])
   const journal = Journal.open(out, identity, {
     fresh,
     reuse,

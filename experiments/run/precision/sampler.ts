@@ -59,6 +59,7 @@ export class StudySampler implements Sampler {
   #steps = 0
   /** The design points that may still be rough. */
   #rough: number[]
+  #isLastStage = false
 
   /** @throws when a warm-up is to be found in runs without a finite horizon */
   constructor(sampling: Sampling) {
@@ -85,7 +86,7 @@ export class StudySampler implements Sampler {
     )
     for (;;) {
       const missing = this.chosen().filter(({ id }) => !byId.has(id))
-      if (missing.length > 0) return missing
+      if (missing.length > 0 || this.#isLastStage) return missing
       if (this.#untested.length > 0 && this.#counts.some((count) => count > 0)) {
         this.#untested = this.#untested.filter((point) => this.#lengthens(point, byId))
         this.#steps++
@@ -100,8 +101,9 @@ export class StudySampler implements Sampler {
       )
       if (this.#sampling.settings.pairs !== undefined)
         next.forEach((count, point) => (next[point] = count + (count % 2)))
-      if (next.every((count, point) => count === this.#counts[point])) return []
-      this.#counts = next
+      this.#isLastStage = next.every((count, point) => count === this.#counts[point])
+      const { atLeast = {}, points } = this.#sampling
+      this.#counts = this.#isLastStage ? points.map(({ id }, point) => Math.max(next[point]!, atLeast[id] ?? 0)) : next
     }
   }
 
@@ -257,6 +259,7 @@ export function samplerOf(
     ...(closedForms && { closedForms, reductions: reductionsOf(study, planned, closedForms) }),
     replications: rules.replications,
     warmUp: rules.warmUp,
+    atLeast: description.extended,
   }
   if (allocation !== undefined) return new StudySampler({ ...sampling, allocation })
   if (allocate !== undefined) return new StudySampler({ ...sampling, allocate })

@@ -39,6 +39,8 @@ export interface Sampling {
   readonly allocate?: (sampling: Sampling, notes: () => readonly PointNote[]) => Allocation
   /** Replications of each design point, by its id, as an earlier sampler has allocated them: they are repeated. */
   readonly allocation?: Readonly<Record<string, number>>
+  /** Replications that each design point gets at least, by its id, once all else is decided. */
+  readonly atLeast?: Readonly<Record<string, number>> | undefined
 }
 
 /**

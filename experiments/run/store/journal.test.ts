@@ -2,6 +2,7 @@ import { appendFileSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmS
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { runId } from '../../study/design/run-id.ts'
 import type { RunCode } from './code-hash.ts'
@@ -113,10 +114,10 @@ describe('a journal', () => {
 
   it('begins again on request, and only in a folder that is its own', () => {
     saved(record('a'))
-    writeFileSync(join(folder, 'runs.csv'), 'old')
+    writeWholeFile(join(folder, 'runs.csv'), 'old')
     writeFileSync(join(folder, 'notes.txt'), 'mine')
     Journal.open(folder, { study: 'other', model: 'm' }, { fresh: true }).close()
-    expect(readdirSync(folder).sort()).toEqual(['journal.ndjson', 'notes.txt'])
+    expect(readdirSync(folder).sort()).toEqual(['.meanwhile-files', 'journal.ndjson', 'notes.txt'])
 
     const foreign = join(folder, 'foreign')
     Journal.open(foreign, identity).close()

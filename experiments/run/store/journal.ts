@@ -9,12 +9,16 @@
  * `find-run.ts` and `recorded-runs.ts` recover the specs of saved runs. `previous-tables.ts` keeps replaced tables.
  * @module
  */
-import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { deleteResults } from '../../../analysis/atomic-file.ts'
 import { commandLine, settingWords } from '../../../analysis/command-line.ts'
 import { fileError } from '../../../analysis/errors.ts'
-import { previousFolder } from '../../../analysis/manifest.ts'
+import { describesItself } from '../../../analysis/own-files.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
+import { namesIn } from '../../../analysis/unlisted-results.ts'
+import { checkFolder, claimFolder } from '../../../analysis/write-guard.ts'
+import { originName, savedStudyName } from '../../study/files/saved-study.ts'
 import type { RunCode } from './code-hash.ts'
 import type { IdRule } from './id-rule.ts'
 import {
@@ -31,7 +35,7 @@ import type { Shard } from './shard.ts'
 export type { JournalIdentity } from './journal-file.ts'
 
 export interface JournalOptions {
-  /** Forget what the folder holds, its charts and tables included. */
+  /** Delete the results that the folder holds, their charts and tables included. */
   readonly fresh?: boolean
   /** This process does a part of the study; others may write to the same folder, each to a file of its own. */
   readonly shard?: Shard | undefined
@@ -54,22 +58,6 @@ interface RecordLocation {
   readonly movedFrom?: string | undefined
 }
 
-/** The tables of a results folder, and their manifest. */
-export const tableNames: readonly string[] = [
-  'runs.csv',
-  'summary.csv',
-  'estimates.csv',
-  'levels.csv',
-  'theory.csv',
-  'formulas.csv',
-  'series.csv',
-  'distributions.csv',
-  'effects.csv',
-  'best.csv',
-  'manifest.json',
-]
-/** What `fresh` deletes beside the journals. */
-const outputNames = [...tableNames, 'designs.csv', 'report.html', 'charts', 'slurm', 'inputs', previousFolder]
 const journalName = /^journal(\.[\w.-]+)?\.ndjson$/
 
 /**
@@ -110,9 +98,10 @@ export class Journal {
   static open(folder: string, identity: JournalIdentity, options: JournalOptions = {}): Journal {
     const journal = new Journal(folder, identity, options)
     try {
-      mkdirSync(folder, { recursive: true })
+      checkFolder(folder, [Journal.fileName, 'journal.lock'])
+      claimFolder(folder)
       if (options.shard === undefined) journal.#unlock = lockFolder(folder)
-      if (options.fresh === true) deleteResults(folder)
+      if (options.fresh === true) deleteResults(folder, (name) => name !== savedStudyName && name !== originName)
       if (options.shard === undefined) journal.#ownFile()
       journal.refresh()
       return journal
@@ -341,19 +330,10 @@ export function* savedRecords(folder: string): Generator<RunRecord> {
 }
 
 /** The journals of a folder, its own first; none when there is no such folder. */
-function journalFiles(folder: string): string[] {
-  if (!existsSync(folder) || !statSync(folder).isDirectory()) return []
-  const names = readdirSync(folder).filter((name) => journalName.test(name))
+export function journalFiles(folder: string): string[] {
+  const names = namesIn(folder).filter((name) => journalName.test(name) && describesItself(folder, name))
   const order = (name: string): string => (name === Journal.fileName ? '' : name)
   return names.sort((a, b) => (order(a) < order(b) ? -1 : 1)).map((name) => join(folder, name))
-}
-
-/** Deletes nothing in a folder without a journal: its files are the user's. */
-function deleteResults(folder: string): void {
-  const journals = journalFiles(folder)
-  if (journals.length === 0) return
-  for (const name of outputNames) rmSync(join(folder, name), { recursive: true, force: true })
-  for (const file of journals) rmSync(file, { force: true })
 }
 
 /** An error text if a results folder holds another study, or the same with other settings; else undefined. */
@@ -374,7 +354,12 @@ function problemOfHeader(
     [`study "${study}" (model "${model}")`, commandLine([...settingWords(set), ...(real ? ['--real'] : [])])]
       .filter((text) => text !== '')
       .join(' with ')
-  if (found !== undefined && named(found) === named(wanted)) return undefined
+  // More replications add to the saved runs.
+  const essence = (identity: Partial<JournalIdentity>): string => {
+    const { '--replications': _, ...set } = identity.set ?? {}
+    return named({ ...identity, set })
+  }
+  if (found !== undefined && essence(found) === essence(wanted)) return undefined
   const holds = typeof found?.study === 'string' ? named(found) : `an unrelated ${Journal.fileName}`
   return (
     `The results folder "${folder}" holds ${holds}; this is ${named(wanted)}. ` +

@@ -1,6 +1,7 @@
 import { linkSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
+import { isRunning } from '../../../analysis/atomic-file.ts'
 import { sleep } from '../../../analysis/sleep.ts'
 
 /** Content of a lock file: the process that holds the folder. */
@@ -73,11 +74,9 @@ function linked(draft: string, file: string): boolean {
     linkSync(draft, file)
     return true
   } catch (error) {
-    const code = (error as NodeJS.ErrnoException).code
-    if (code === 'EEXIST') return false
-    // Some file systems (FAT, a few network shares) have no links; creating the file is nearly as good there.
-    if (code === 'EPERM' || code === 'ENOTSUP' || code === 'ENOSYS') return created(draft, file)
-    throw error
+    // Some file systems (FAT, exFAT, a few network shares) have no links, and each has its own error for that.
+    // Creating the file is nearly as good there.
+    return (error as NodeJS.ErrnoException).code !== 'EEXIST' && created(draft, file)
   }
 }
 
@@ -118,12 +117,7 @@ function read(file: string): Holder | undefined {
 function isAlive({ pid, host, started }: Holder, thisHost: string): boolean {
   // A process on another machine cannot be checked, so its lock is respected.
   if (host !== thisHost) return true
-  if (!Number.isInteger(pid) || pid <= 0) return false
-  try {
-    process.kill(pid, 0)
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ESRCH') return false
-  }
+  if (!Number.isInteger(pid) || pid <= 0 || !isRunning(pid)) return false
   const now = startOf(pid)
   return now !== 'ended' && (now === null || started === null || now === started)
 }

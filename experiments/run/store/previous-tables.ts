@@ -2,26 +2,26 @@
  * The tables that the last change of the results replaced. They are kept in a subfolder, for `meanwhile compare`.
  * There is one such set. Its observations are not copied: the journal above it still has them.
  */
-import { cpSync, existsSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { deleteResults, writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { csvLines } from '../../../analysis/csv/csv-lines.ts'
 import { previousFolder, readManifest } from '../../../analysis/manifest.ts'
+import { chunksOf, describesItself } from '../../../analysis/own-files.ts'
+import { namesIn } from '../../../analysis/unlisted-results.ts'
+import { tableNames } from '../../../analysis/write-guard.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
 import { inputsFolder } from './input-files.ts'
-import { tableNames } from './journal.ts'
 
 /**
  * Copies the tables and input files of a locked results folder before a sweep replaces them, unless the results stay
  * the same. A sweep that only adds runs or metrics leaves an earlier copy in place: it replaces no run.
- * The copy appears whole or not at all, and a sweep that was killed after it does not copy again.
+ * The copy gets its manifest last, and a sweep that was killed after that does not copy again.
  * @param next the texts that are about to be written
  * @returns whether the copy is of the tables that are being replaced
  */
 export function keepPreviousTables(out: string, next: { readonly runs: string; readonly summary: string }): boolean {
   const previous = join(out, previousFolder)
-  const partial = join(out, `.${previousFolder}.part`)
-  rmSync(partial, { recursive: true, force: true })
   const present = timeOfSweep(out)
   const kept = timeOfSweep(previous)
   if (present === undefined) return false
@@ -31,12 +31,10 @@ export function keepPreviousTables(out: string, next: { readonly runs: string; r
   const summary = textIn(join(out, 'summary.csv'))
   if (runs === undefined || (runs === next.runs && (summary ?? next.summary) === next.summary)) return false
   if (kept !== undefined && onlyAdds(runs, next.runs)) return false
-  for (const name of tableNames)
-    if (existsSync(join(out, name))) writeWholeFile(join(partial, name), readFileSync(join(out, name)))
-  const inputs = join(out, inputsFolder)
-  if (existsSync(inputs)) cpSync(inputs, join(partial, inputsFolder), { recursive: true })
-  rmSync(previous, { recursive: true, force: true })
-  renameSync(partial, previous)
+  deleteResults(out, (name) => name.startsWith(`${previousFolder}/`))
+  const inputs = namesIn(join(out, inputsFolder)).map((name) => `${inputsFolder}/${name}`)
+  for (const name of [...inputs.filter((one) => describesItself(out, one)), ...tableNames])
+    if (existsSync(join(out, name))) writeWholeFile(join(previous, name), chunksOf(join(out, name)))
   return true
 }
 

@@ -13,7 +13,7 @@ export interface Shard {
 export function parseShard(text: string): Shard {
   const [, index, count] = (/^(\d{1,7})\/(\d{1,7})$/.exec(text) ?? []).map(Number)
   if (index === undefined || count === undefined || index < 1 || index > count)
-    throw new RangeError('Expected k/n, the k-th of n parts with 1 <= k <= n, such as 3/20.')
+    throw new RangeError('Expected k/n, the k-th of n parts with 1 <= k <= n <= 9999999, such as 3/20.')
   return { index, count }
 }
 

@@ -1,5 +1,6 @@
 import { mapMetric } from '../../../analysis/chart/map/networks.ts'
-import { join } from 'node:path'
+import { statSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { editedFiles } from './why.ts'
 import { savedProgram } from './input-files.ts'
 import { resultsFolders } from './saved-runs.ts'
@@ -15,7 +16,8 @@ import { percentileOf } from '../../study/charts/chart-values.ts'
 import { findStudy } from '../../study/files/bundled.ts'
 import { loadWholeStudy } from '../../study/files/load-study.ts'
 import type { Study } from '../../study/study.ts'
-import { Journal } from './journal.ts'
+import { JournalFile } from './journal-file.ts'
+import { Journal, journalFiles } from './journal.ts'
 import type { VariantStudy } from '../../study/variants/read-variants.ts'
 import { variantsFolder } from '../../../analysis/variants.ts'
 import { withoutLevels } from '../../../analysis/levels.ts'
@@ -40,10 +42,16 @@ export async function studyOfFolder(
   return { study: await loadWholeStudy(given, settings), out }
 }
 
-/** Undefined where there are no results. */
+/** The settings of the last command, which may have asked for more replications than the first. Undefined without results. */
 function settingsOf(folder: string): Settings | undefined {
-  for (const entry of Journal.entries(folder)) if (entry.kind === 'header') return entry.identity?.set ?? {}
-  return hasManifest(folder) ? (readManifest(folder).study.set ?? {}) : undefined
+  const changed = (file: string): number => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? -Infinity
+  const journals = journalFiles(folder).toSorted((a, b) => changed(b) - changed(a))
+  const shard = journals.find((file) => basename(file) !== Journal.fileName)
+  const isUnmerged = shard !== undefined && changed(shard) > changed(join(folder, 'manifest.json'))
+  if (hasManifest(folder) && !isUnmerged) return readManifest(folder).study.set ?? {}
+  const journal = shard ?? journals[0]
+  const [header] = journal === undefined ? [] : JournalFile.read(journal).news()
+  return header?.kind === 'header' ? (header.identity?.set ?? {}) : undefined
 }
 
 /**
@@ -78,16 +86,36 @@ export function changesSince(
   }
   const keys = ['model', 'factors', 'metrics', 'seed', 'horizon'] as const
   let changed: string[] = keys.filter((key) => essence(description[key]) !== essence(study[key]))
-  // More replications than the study asks for are no change: `extend` may have added them.
-  if (description.replications > study.replications) changed.push('replications')
+  const isRedefined = (one: MetricDescription): boolean =>
+    saved.metrics.some((old) => old.name === one.name && essence(definitionOf(old)) !== essence(definitionOf(one)))
+  if (metrics.some(isRedefined)) changed.push('definitions of metrics')
+  // `best` has rules of its own.
+  if (!manifest.command.startsWith('meanwhile best ')) changed = [...changed, ...changedRules(asked.description, saved)]
   // A warm-up that was found from the data is known only afterwards.
-  if (study.warmUpRule === undefined && description.warmUp !== study.warmUp) changed.push('warmUp')
-  if (changed.length === 0) changed = changedValues(asked, folder, design.fixed)
+  if (description.warmUpRule?.rule !== study.warmUpRule?.rule) changed.push('warmUp')
+  else if (study.warmUpRule === undefined && description.warmUp !== study.warmUp) changed.push('warmUp')
+  if (['', 'metrics'].includes(changed.join())) changed = [...changed, ...changedValues(asked, folder, design)]
   if (wiringOf(description) !== wiringOf(study) && study.parts !== undefined) changed.push('parts or calls')
   // A file may have another hash although nothing has changed, if an earlier release has read it.
   const inputs = changed.length === 0 ? [] : changedInputs(asked, manifest)
   // Another file is another value of the parameter that names it.
   return [...(inputs.length === 0 ? changed : []), ...[...inputs, ...changedCode(asked, folder)].map(contentsOfFile)]
+}
+
+/** The keys under `run` that decide the estimates from given runs, and how many there are. */
+function changedRules(asked: StudyDescription, saved: StudyDescription): string[] {
+  const differs = {
+    // More replications than the study asks for are no change: `extend` may have added them.
+    replications:
+      asked.replications > saved.replications ||
+      (asked.replicationRule !== undefined && essence(asked.replicationRule) !== essence(saved.replicationRule)),
+    confidence: asked.confidence !== saved.confidence,
+    intervals: asked.simultaneous !== saved.simultaneous,
+    pairs: asked.pairs !== saved.pairs,
+    control: (asked.control === undefined) !== (saved.control === undefined),
+    terminating: asked.terminating !== saved.terminating,
+  }
+  return Object.entries(differs).flatMap(([key, isChanged]) => (isChanged ? key : []))
 }
 
 /** What a study says of a metric. What its model declares may grow from one release to the next. */
@@ -125,11 +153,12 @@ export function editsSince(asked: Study, folder: string, withCode: boolean): str
 }
 
 /** Parameters whose values are no longer those of the results, though the factors and their levels are. */
-function changedValues(asked: Study, folder: string, fixed: Manifest['design']['fixed'] = {}): string[] {
+function changedValues(asked: Study, folder: string, { fixed = {}, points: count }: Manifest['design']): string[] {
   const study = withStoredIds(asked, folder)
   const points = pointsOf(study)
   const known = new Set(points.map(({ id }) => id))
-  if (readSummary(join(folder, 'summary.csv')).every(({ point }) => known.has(point))) return []
+  if (readSummary(join(folder, 'summary.csv')).every(({ point }) => known.has(point)))
+    return known.size > count ? ['design points'] : []
   const names = Object.keys(fixed).filter((name) => points.some(({ parameters }) => parameters[name] !== fixed[name]))
   return names.length === 0 ? ['parameters'] : names
 }

@@ -1,9 +1,9 @@
-import { existsSync, rmSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { ChartSpec } from '../../../analysis/chart/chart-spec.ts'
 import { declaredStyles } from '../../../analysis/chart/series-styles.ts'
-import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { writeOrDelete } from '../../../analysis/atomic-file.ts'
 import { chartProblem } from '../../../analysis/chart/check-chart.ts'
 import { mapMetric } from '../../../analysis/chart/map/networks.ts'
 import { declaredName } from '../../../analysis/levels.ts'
@@ -100,14 +100,12 @@ export function writeChartTables(
       'variants' in study
         ? joinedTheory({ ...study, description: { ...study.description, charts: description.charts } })
         : theoryRows(study.model, description, pointsOf(study))
-    if (theory.length > 0) writeWholeFile(join(into, 'theory.csv'), theoryText(description, theory))
-    else rmSync(join(into, 'theory.csv'), { force: true })
+    writeOrDelete(join(into, 'theory.csv'), theory.length > 0 ? theoryText(description, theory) : undefined)
   }
   const runs = withSavedSketches(folder, description, runsIn(folder, description))
   const lacksSketches = ({ stop, sketches, parameters }: RunRecord): boolean =>
     stop !== 'error' && sketches === undefined && metricsAt(description, parameters).some(({ quantile }) => quantile)
   if (runs.length === 0 || runs.some(lacksSketches)) return
   const rows = distributionsOf({ description, runs })
-  if (rows.length > 0) writeWholeFile(join(into, 'distributions.csv'), distributionsText(description, rows))
-  else rmSync(join(into, 'distributions.csv'), { force: true })
+  writeOrDelete(join(into, 'distributions.csv'), rows.length > 0 ? distributionsText(description, rows) : undefined)
 }

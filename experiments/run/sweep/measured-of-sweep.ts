@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { checkRoomForMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
+import { measuredText } from '../../../analysis/csv/measured.ts'
 import type { Overlay } from '../../study/measured/load-overlay.ts'
 import type { Study } from '../../study/study.ts'
 
@@ -9,7 +9,8 @@ import type { Study } from '../../study/study.ts'
  */
 export async function measuredOfSweep(study: Study, out: string): Promise<Overlay> {
   if (study.content.measured === undefined) return { points: [], notes: [] }
-  checkRoomForMeasurements(out, study.description)
+  // This throws if a factor has the name of a column.
+  measuredText(study.description, [])
   const { overlayOfStudy } = await import('../../study/measured/load-overlay.ts')
   // A pack (an archive for reproducing a study) has the measured points in `results`, and lacks the original files.
   return overlayOfStudy(study, { saved: [out, ...(existsSync('pack.json') ? ['results'] : [])] })

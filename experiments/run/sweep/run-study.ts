@@ -19,6 +19,7 @@ import { type Sampler, samplerOf, StudySampler } from '../precision/sampler.ts'
 import type { Journal } from '../store/journal.ts'
 import { isOfShard, type Shard } from '../store/shard.ts'
 import { seriesRows } from '../../study/run-settings/series-runs.ts'
+import { type AutomaticCharts, withoutConstantCharts } from './automatic-charts.ts'
 import { type Findings, findingsOf } from './findings.ts'
 import { SeenLevels } from '../../../analysis/levels.ts'
 
@@ -57,6 +58,8 @@ export interface StudyOptions {
   readonly theory?: readonly TheoryValue[]
   /** The rows of `theory.csv`, if they are being computed while the runs go on. */
   readonly curves?: Promise<Findings['theory'] | undefined> | undefined
+  /** Present if a one-line sweep has chosen the charts. */
+  readonly automatic?: AutomaticCharts | undefined
   /** Called with this shard's runs of each round, before they are looked up in the store. */
   readonly look?: (wanted: readonly RunSpec[]) => Promise<void>
 }
@@ -115,7 +118,10 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
       `${many(added.length, 'design point')} had too few observations, and got up to ${largest(added)} replications.`,
     )
   const known = { description, notes, theory: theory!, curves: await options.curves }
-  const findings = findingsOf(study, rounds.records(estimated.chosen()), known)
+  const findings = withoutConstantCharts(
+    findingsOf(study, rounds.records(estimated.chosen()), known),
+    options.automatic,
+  )
   if (estimated.drifting.length > 0)
     options.notice?.(`${estimated.drifting[0]!.metric} kept growing in longer runs too: the model may be overloaded.`)
   const hasDrift = findings.summary.some(({ flags }) => flags.includes('RISING') || flags.includes('FALLING'))

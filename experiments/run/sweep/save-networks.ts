@@ -1,6 +1,6 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { writeOrDelete, writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { networksFile, networksText } from '../../../analysis/chart/map/networks.ts'
 import { mappedNetworks } from '../../study/charts/maps.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
@@ -19,7 +19,7 @@ export function saveNetworks(
   const networks = mappedNetworks(description, description.charts, planned, runs)
   const path = join(folder, networksFile)
   const text = networksText(networks)
-  if (networks.length === 0) rmSync(path, { force: true })
+  if (networks.length === 0) writeOrDelete(path, undefined)
   if (networks.length === 0 || (existsSync(path) && readFileSync(path, 'utf8') === text)) return false
   writeWholeFile(path, text)
   return true

@@ -2,8 +2,9 @@
  * Sweeps the variants of a study in turn, each into a results folder of its own, and writes the joined tables and the
  * charts above them. The journal up there holds no run: it locks the folder, and says whose results these are.
  */
-import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { deleteFolder } from '../../../analysis/atomic-file.ts'
 import { runsText } from '../../../analysis/csv/runs-text.ts'
 import { summaryText } from '../../../analysis/csv/summary-text.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
@@ -11,11 +12,13 @@ import { clashesIn, joinedPoint, joinedRows, variantsFolder } from '../../../ana
 import { formulaRows } from '../../study/design/formulas.ts'
 import { planSettings, pointsOf, specOf } from '../../study/design/plan.ts'
 import type { StudyVariant, VariantStudy } from '../../study/variants/read-variants.ts'
-import { removeAllocation, writeAllocation } from '../precision/files/allocation.ts'
+import { writeAllocation } from '../precision/files/allocation.ts'
 import type { AllocatedStudy } from '../precision/sampler.ts'
 import { runCode } from '../store/code-hash.ts'
 import { Journal } from '../store/journal.ts'
 import { keepPreviousTables } from '../store/previous-tables.ts'
+import { checkRoom } from './check-room.ts'
+import { withoutConstantCharts } from './automatic-charts.ts'
 import type { Findings } from './findings.ts'
 import { joinedFindings } from './joined-findings.ts'
 import { saveNetworks } from './save-networks.ts'
@@ -24,7 +27,10 @@ import { readManifest } from '../../../analysis/manifest.ts'
 
 type Variants = readonly StudyVariant<AllocatedStudy>[]
 
-export interface VariantOptions extends Pick<SweepOptions, 'out' | 'command' | 'fresh' | 'reuse' | 'shard'> {
+export interface VariantOptions extends Pick<
+  SweepOptions,
+  'out' | 'command' | 'fresh' | 'reuse' | 'shard' | 'automatic' | 'signal'
+> {
   /** Sweeps one variant into its folder. */
   sweepOne(variant: Variants[number], where: { out: string; reuse: string[] }): Promise<SweepResult>
   /** Asked whenever all are complete: whether their allocations want more replications now. */
@@ -37,20 +43,21 @@ export async function sweepVariants(
   options: VariantOptions,
 ): Promise<SweepResult> {
   const { out, fresh = false, shard } = options
+  checkRoom(study, out)
   const journal = Journal.open(
     out,
     { study: study.name, model: 'variants', set: study.description.set },
     { fresh, shard },
   )
   try {
-    if (fresh) for (const folder of savedVariants(out)) rmSync(folder, { recursive: true })
+    if (fresh) for (const folder of savedVariants(out)) deleteFolder(folder)
     else if (shard === undefined) followRenames(study.variants, out)
     const { variants } = study
     for (let made = 0; ;) {
       const each = await sweepEach(variants, options)
       const counts = countsOf(study, each, out)
       made += counts.total - counts.reused
-      if (each.some(({ complete }) => !complete)) return { ...counts, ...(shard && { shard }) }
+      if (each.some(({ complete, isStopped }) => !complete || isStopped)) return { ...counts, ...(shard && { shard }) }
       const findings = joinedFindings(
         study,
         each.map((one) => one.findings!),
@@ -59,7 +66,8 @@ export async function sweepVariants(
         return {
           ...counts,
           reused: Math.max(0, counts.total - made),
-          ...(await writeJoined(variants, findings, options)),
+          ...(await writeJoined(variants, withoutConstantCharts(findings, options.automatic), options)),
+          isStopped: options.signal?.aborted,
         }
     }
   } finally {
@@ -121,7 +129,7 @@ async function writeJoined(
         ),
       ),
     )
-  else if (variants[0]!.study.allocation === undefined) removeAllocation(out)
+  else if (variants[0]!.study.allocation === undefined) writeAllocation(out, undefined)
   const texts = { runs: runsText(description, runs), summary: summaryText(description, summary) }
   const keptPrevious = keepPreviousTables(out, texts)
   saveNetworks(

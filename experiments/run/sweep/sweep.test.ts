@@ -194,8 +194,10 @@ describe('a sweep of an edited study', () => {
     expect(kept).toMatchObject(fresh!)
   })
 
-  it('warns that it drops the replications of extend, also with a new level', async () => {
+  it('keeps the replications of extend, also with a new level and a renamed factor', async () => {
     await edited('extended', load, { replications: 5, command: 'meanwhile extend load.yaml --by 2' })
-    expect((await edited('extended', load.replace('0.5', '0.4, 0.5'))).warnings.join()).toContain('extend --by 2')
+    const wider = load.replace('0.5', '0.4, 0.5')
+    expect(await edited('extended', wider)).toMatchObject({ total: 15, reused: 10 })
+    expect(await edited('extended', wider.replaceAll('load', 'rho'))).toMatchObject({ total: 15, reused: 15 })
   })
 })

@@ -1,11 +1,10 @@
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import { caught } from '../../../models/framework/values/value-problem.ts'
 import { isOfPolicy } from '../../../models/framework/model/policy/policy.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import { outdatedFiles } from '../../../analysis/outdated-files.ts'
-import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { writeOrDelete, writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { saveMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
 import { type FormulaRow, formulasText } from '../../../analysis/csv/formulas-text.ts'
@@ -16,11 +15,10 @@ import { seriesText } from '../../../analysis/csv/series.ts'
 import { levelsText, summaryText } from '../../../analysis/csv/summary-text.ts'
 import { type TheoryRow, theoryText } from '../../../analysis/csv/theory.ts'
 import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
-import { smallest } from '../../../models/framework/values/extremes.ts'
 import { formatPoint } from '../../../analysis/format.ts'
 import { stateOf } from '../../../analysis/state.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
-import { buildManifest, type CodeState, codeState, readManifest, writeManifest } from '../../../analysis/manifest.ts'
+import { buildManifest, type CodeState, codeState, writeManifest } from '../../../analysis/manifest.ts'
 import type { MetricDescription, RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
@@ -28,7 +26,7 @@ import { packageRoot, packageVersion } from '../../../models/framework/package-r
 import { chosenControls } from '../../study/run-settings/controls.ts'
 import { formulaRows, formulasAt, spread } from '../../study/design/formulas.ts'
 import { hasFormulas } from '../../study/design/has-formulas.ts'
-import { planSettings, pointsOf } from '../../study/design/plan.ts'
+import { countRuns, planSettings, pointsOf } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import { pointsByDoubt } from '../../study/doubts.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
@@ -36,8 +34,9 @@ import type { Study } from '../../study/study.ts'
 import type { Executor } from '../executor/executor.ts'
 import { codeWarnings } from '../executor/executor.ts'
 import { unseededIn } from '../executor/unseeded.ts'
-import { removeAllocation, writeAllocation } from '../precision/files/allocation.ts'
+import { writeAllocation } from '../precision/files/allocation.ts'
 import { bestFile } from '../precision/files/best-table.ts'
+import { withExtension } from '../precision/files/extend.ts'
 import type { AllocatedStudy } from '../precision/sampler.ts'
 import { buildId, runCode } from '../store/code-hash.ts'
 import { idRuleOf } from '../store/id-rule.ts'
@@ -46,6 +45,7 @@ import { Journal } from '../store/journal.ts'
 import { keepPreviousTables } from '../store/previous-tables.ts'
 import type { Shard } from '../store/shard.ts'
 import { withSavedPresets, withStoredIds } from '../store/stored-ids.ts'
+import { checkRoom } from './check-room.ts'
 import { distributionsOf, type Findings, theoryInSteps } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
 import { many } from '../../../analysis/methods/words.ts'
@@ -107,9 +107,6 @@ export interface SweepResult extends Omit<StudyRuns, 'allocation'> {
 /** The commit of the code that this process has loaded. Git is asked once, since that takes longer than a small sweep. */
 let loadedCode: CodeState | undefined
 
-/** Milliseconds after which the workers have started and have their first runs. */
-const chartDelay = 200
-
 /**
  * Does the runs of a study that its results folder does not hold yet, saving each as soon as it is finished; then
  * writes runs.csv, summary.csv, estimates.csv, manifest.json and the charts. Tables that change are kept.
@@ -118,23 +115,25 @@ const chartDelay = 200
 export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promise<SweepResult> {
   const { out, fresh = false, shard, reuse = [], merging = false } = options
   const resumed = options.sameCode === true && !fresh ? withSavedPresets(asked, out, options.notice) : asked
-  const study = withStoredIds(withDoubts(resumed), fresh ? undefined : out, reuse)
+  const stored = withStoredIds(withDoubts(resumed), fresh ? undefined : out, reuse)
+  const study = fresh ? stored : withExtension(stored, out)
   const { description } = study
+  countRuns(description, study.points)
   const points = pointsOf(study)
   // Before the folder is touched: a closed form with a mistake should show at once.
   const theory = theoryValues(study.model, points, description.control)
   const measured = await measuredOfSweep(study, out)
   for (const note of measured.notes) options.notice?.(note)
+  checkRoom(study, out)
   const identity = { study: study.name, model: description.model, set: description.set, real: description.real }
   // Merging accepts runs from any code.
   const code = merging ? undefined : runCode(planSettings(study))
   const journal = Journal.open(out, identity, { fresh, shard, reuse, ids: idRuleOf(study), code })
   // Real runs are paced by this thread, which therefore must not block.
-  const loadsAhead = description.charts.length > 0 && shard === undefined && !description.real
-  const loading = loadsAhead ? setTimeout(prepareCharts, chartDelay) : undefined
+  const computesAhead = description.charts.length > 0 && shard === undefined && !description.real
   const ended = new AbortController()
   // The runs decide which levels a metric has.
-  const curves = loadsAhead && !hasLevels(description) ? prepareCurves(study, ended.signal) : undefined
+  const curves = computesAhead && !hasLevels(description) ? prepareCurves(study, ended.signal) : undefined
   try {
     // Save the input files now, so that the runs of a stopped sweep can be repeated too. A folder with finished results
     // keeps its input files until new results replace them.
@@ -152,9 +151,8 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
       const nothing = { complete: false, isStopped: options.signal?.aborted, summary: [], overloaded: [], warnings: [] }
       return { out, description, ...counts, ...nothing, ...(shard && { shard }) }
     }
-    const dropped = fewerReplications(out, smallest(Object.values(allocation)))
     if (study.rules.budget !== undefined || study.allocate !== undefined) writeAllocation(out, allocation)
-    else if (study.allocation === undefined) removeAllocation(out)
+    else if (study.allocation === undefined) writeAllocation(out, undefined)
     const codeHash = commonCodeHash(journal, findings.runs, out)
     const { description: settled, summary } = findings
     const texts = { runs: runsText(settled, findings.runs), summary: summaryText(settled, summary) }
@@ -164,7 +162,6 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     saveNetworks(out, findings, [study])
     const formulas = formulaRows({ ...study, description: settled }, points)
     const warnings = [
-      ...dropped,
       ...untestedWarnings({ ...study, description: settled }, findings.runs),
       ...[unseededIn, codeWarnings, lateWarnings, partWarnings].flatMap((warningsOf) => [...warningsOf(findings.runs)]),
       ...riskWarnings(findings),
@@ -185,7 +182,6 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
         : overloadedParts(findings.runs)
     return { out, description: settled, ...counts, complete: true, isStopped, summary, overloaded, warnings, ...extras }
   } finally {
-    clearTimeout(loading)
     ended.abort()
     journal.close()
   }
@@ -197,14 +193,6 @@ function withDoubts(study: AllocatedStudy): AllocatedStudy {
   if (found.size === 0) return study
   const doubtedPoints = Object.fromEntries([...found].filter(([, ids]) => ids.length < study.points.length))
   return { ...study, description: { ...study.description, doubts: [...found.keys()], doubtedPoints } }
-}
-
-/** Loads what draws the charts while the workers are busy; afterwards all cores but one would be idle. */
-function prepareCharts(): void {
-  import('../../../analysis/chart/files/draw-charts.ts')
-    .then(({ loadLibraries }) => loadLibraries())
-    // A library that cannot be loaded is reported when the chart is drawn.
-    .catch(() => {})
 }
 
 /** Computes the rows of `theory.csv` while the workers are busy. After an error they are computed again, which reports it. */
@@ -239,31 +227,26 @@ export async function writeResults(
   texts: { readonly runs: string; readonly summary: string },
   formulas: readonly FormulaRow[],
   codeHash: string | undefined,
-  { out, command }: Pick<SweepOptions, 'out' | 'command'>,
+  { out, command, automatic, signal }: Pick<SweepOptions, 'out' | 'command' | 'automatic' | 'signal'>,
 ): Promise<string[]> {
   const summaryFile = join(out, 'summary.csv')
   // Its time of change tells which figures and exports are out of date.
   if (!existsSync(summaryFile) || readFileSync(summaryFile, 'utf8') !== texts.summary) {
     writeWholeFile(summaryFile, texts.summary)
     // `pack` has measured how long the earlier runs take.
-    rmSync(join(out, 'cost.json'), { force: true })
+    writeOrDelete(join(out, 'cost.json'), undefined)
   }
   // After the summary: new runs beside an old summary, as a crash could leave them, would look like a further change.
   writeWholeFile(join(out, 'runs.csv'), texts.runs)
   writeWholeFile(join(out, 'estimates.csv'), estimatesText(study, summary))
-  if (hasLevels(study)) writeWholeFile(join(out, 'levels.csv'), levelsText(study, summary))
-  else rmSync(join(out, 'levels.csv'), { force: true })
-  if (theory.length > 0) writeWholeFile(join(out, 'theory.csv'), theoryText(study, theory))
-  else rmSync(join(out, 'theory.csv'), { force: true })
-  if (formulas.length > 0) writeWholeFile(join(out, 'formulas.csv'), formulasText(study, formulas))
-  else rmSync(join(out, 'formulas.csv'), { force: true })
-  if (series !== undefined) writeWholeFile(join(out, 'series.csv'), seriesText(study, series))
-  else rmSync(join(out, 'series.csv'), { force: true })
-  const distributions = distributionsOf({ description: study, runs })
-  if (distributions.length > 0) writeWholeFile(join(out, 'distributions.csv'), distributionsText(study, distributions))
-  else rmSync(join(out, 'distributions.csv'), { force: true })
+  writeOrDelete(join(out, 'levels.csv'), hasLevels(study) ? levelsText(study, summary) : undefined)
+  writeOrDelete(join(out, 'theory.csv'), theory.length > 0 ? theoryText(study, theory) : undefined)
+  writeOrDelete(join(out, 'formulas.csv'), formulas.length > 0 ? formulasText(study, formulas) : undefined)
+  writeOrDelete(join(out, 'series.csv'), series && seriesText(study, series))
+  const counts = distributionsOf({ description: study, runs })
+  writeOrDelete(join(out, 'distributions.csv'), counts.length > 0 ? distributionsText(study, counts) : undefined)
   // `meanwhile best` writes this file after the sweep.
-  rmSync(join(out, bestFile), { force: true })
+  writeOrDelete(join(out, bestFile), undefined)
   writeManifest(
     out,
     buildManifest({
@@ -274,20 +257,11 @@ export async function writeResults(
       code: { ...(loadedCode ??= codeState(packageRoot)), ...(codeHash !== undefined && { hash: codeHash }) },
     }),
   )
-  removePartialFiles(out)
   const doubts = outdatedWarnings(out)
   if (study.charts.length === 0) return doubts
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
-  return [...doubts, ...(await drawCharts(out, { build: buildId() })).flatMap(({ warnings }) => warnings)]
-}
-
-/** A warning if the tables are about to lose the replications that `extend` has added. */
-function fewerReplications(out: string, fewest: number): string[] {
-  const before = caught(Error, () => readManifest(out))
-  if (before instanceof Error || !before.command.startsWith('meanwhile extend ')) return []
-  const more = before.study.replications - fewest
-  const text = `the tables leave out the replications that extend had added. extend --by ${more} puts them back, and reuses the saved runs that still apply.`
-  return more > 0 ? [text] : []
+  const drawn = await drawCharts(out, { build: buildId(), onlySvg: automatic !== undefined, signal })
+  return [...doubts, ...drawn.flatMap(({ warnings }) => warnings)]
 }
 
 function outdatedWarnings(out: string): string[] {
@@ -346,12 +320,6 @@ function lateWarnings(runs: readonly RunRecord[]): string[] {
   return first === undefined
     ? []
     : [`${first.text} (Run ${first.id}; seen in ${late.length} of ${runs.length}. --fresh measures all again.)`]
-}
-
-/** Removes half-written tables of sweeps that were killed; the folder is locked, so that nobody is writing one. */
-function removePartialFiles(folder: string): void {
-  for (const name of readdirSync(folder))
-    if (/^\..+\.\d+\.part$/.test(name)) rmSync(join(folder, name), { force: true })
 }
 
 /**

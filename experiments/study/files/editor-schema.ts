@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import { schemaOfModels } from '../schema/schema-of-models.ts'
 import { registerModel, projectModels } from '../../inputs/user-model/register-model.ts'
@@ -32,7 +33,7 @@ export async function writeSchema(project: string): Promise<void> {
     allOf: [{ $ref: general }, ...(allOf as object[])],
   }
   const text = `${JSON.stringify(schema, undefined, 2)}\n`
-  if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text)
+  if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeWholeFile(file, text)
   // Otherwise it would stay stale, and every command would compile all models again.
   else utimesSync(file, new Date(), new Date())
 }

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
+import { noteInput } from '../../../analysis/write-guard.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
 import { listModels, loadModel, UnknownModelError } from '../../../models/framework/catalogue/registry.ts'
 import { onlyData, roomProblem } from '../../inputs/measurements/files/data-texts.ts'
@@ -13,6 +14,7 @@ import { registerModel, projectModels, remembered } from '../../inputs/user-mode
 import type { TextReader } from '../input-reader.ts'
 import { withExtractsIn } from './extracts.ts'
 import { modelData } from './model-data.ts'
+import { originOf } from './saved-study.ts'
 import type { FoundModel, StudyLibrary } from '../study.ts'
 import { StudyError } from '../text/study-error.ts'
 
@@ -165,6 +167,8 @@ export function readTextFile(file: string, what: string, shown = file): string {
   const bytes = readable(what, shown, () => {
     const problem = roomProblem(file)
     if (problem !== undefined) throw new Error(`it ${problem}`)
+    // A sweep may add levels to the study that it has saved itself.
+    if (originOf(file) === undefined) noteInput(file)
     return readFileSync(file)
   })
   return textOfFile(bytes, failIn(shown))

@@ -4,15 +4,16 @@
  * that it also works in place.
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { basename, dirname, join, relative } from 'node:path'
+import { basename, dirname, isAbsolute, join, relative } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { claimFolder } from '../../../analysis/write-guard.ts'
 
 export const savedStudyName = 'study.yaml'
-const originName = 'origin.json'
+export const originName = 'origin.json'
 
 interface Origin {
   readonly name: string
-  /** Where the paths in the study start, as a path from the results folder. */
+  /** Where the paths in the study start, as a path from the results folder; absolute if that is on another drive. */
   readonly folder: string
 }
 
@@ -28,7 +29,10 @@ export function originOf(file: string): Origin | undefined {
 }
 
 /** The folder in which the relative paths of a study start. */
-export const folderOfStudy = (file: string): string => join(dirname(file), originOf(file)?.folder ?? '.')
+export function folderOfStudy(file: string): string {
+  const folder = originOf(file)?.folder ?? '.'
+  return isAbsolute(folder) ? folder : join(dirname(file), folder)
+}
 
 /** The default results folder of a study: `results/<name>`, or the folder that it was saved in. */
 export function folderOfResults({ name, file }: { readonly name: string; readonly file: string }): string {
@@ -51,6 +55,19 @@ export interface StudyToSave {
 
 export function saveStudy(results: string, { name, text, folder }: StudyToSave): void {
   const origin: Origin = { name, folder: relative(results, folder).replaceAll('\\', '/') || '.' }
+  claimFolder(results)
   writeWholeFile(join(results, originName), `${JSON.stringify(origin)}\n`)
-  writeWholeFile(join(results, savedStudyName), text)
+  if (!hasSameText(results, text)) writeWholeFile(join(results, savedStudyName), text)
 }
+
+/** The text of the study in a results folder; undefined if it has none. */
+export function savedText(results: string): string | undefined {
+  const file = join(results, savedStudyName)
+  return existsSync(file) ? readFileSync(file, 'utf8') : undefined
+}
+
+/** The comment at the top has the command, which may be spelt in several ways. */
+const withoutHeader = (text: string): string => text.replaceAll('\r', '').replace(/^(?:#.*\n)*/, '')
+
+export const hasSameText = (results: string, text: string): boolean =>
+  withoutHeader(savedText(results) ?? '') === withoutHeader(text)

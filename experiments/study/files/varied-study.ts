@@ -34,6 +34,11 @@ export interface Variation {
   readonly mainMetrics: (study: StudyDescription) => readonly string[]
 }
 
+export interface VariedStudy extends StudyToSave {
+  /** Present if its charts are automatic: the text of the study with only the charts of these ids. */
+  readonly withCharts?: (ids: readonly string[]) => string
+}
+
 /** Keys that hold only for the original design points. */
 const ofOriginal = ['claims', 'lesson', 'opening']
 /** Keys that go with the charts of a study. */
@@ -44,7 +49,7 @@ const ofCharts = ['charts', 'figures', 'measured', 'names', 'styles']
  * @param given a model, which starts from its defaults, or a study
  * @throws {StudyError} that points at the option, or at the original study
  */
-export async function variedStudy(given: string, variation: Variation, read?: FilesRead): Promise<StudyToSave> {
+export async function variedStudy(given: string, variation: Variation, read?: FilesRead): Promise<VariedStudy> {
   const { vary, set, metrics } = variation
   const base = await baseOf(given, Object.keys(vary).length > 0, read)
   const words = Object.keys(vary).length > 0 ? ['by', ...Object.keys(vary)] : (metrics ?? [])
@@ -60,9 +65,6 @@ export async function variedStudy(given: string, variation: Variation, read?: Fi
   const study = await describe(plain)
   const fits = (content: Content): Promise<boolean> => describe(content).then(Boolean, () => false)
   const keepsCharts = metrics === undefined && Array.isArray(whole['charts']) && (await fits(whole))
-  const content = keepsCharts
-    ? whole
-    : { ...plain, charts: chartsOf(study, metrics ?? drawnIn(whole, study) ?? variation.mainMetrics(study)) }
   const options = [
     ...Object.entries(vary).flatMap(([factor, levels]) => ['--vary', `${factor}=${levels}`]),
     ...settingWords(set),
@@ -71,7 +73,13 @@ export async function variedStudy(given: string, variation: Variation, read?: Fi
   const command = commandLine(['meanwhile', 'sweep', given, ...options]).replaceAll(/[\r\n]+/g, ' ')
   const place = base.folder === '.' ? 'the folder where that ran' : `the folder of ${basename(given)}`
   const header = `# The study of: ${command}\n# To change it, copy it into ${place}.\n`
-  return { name, text: header + studyText(content), folder: base.folder }
+  const toSave = (content: Content): StudyToSave => ({ name, text: header + studyText(content), folder: base.folder })
+  if (keepsCharts) return toSave(whole)
+  const charts = chartsOf(study, metrics ?? drawnIn(whole, study) ?? variation.mainMetrics(study))
+  return {
+    ...toSave({ ...plain, charts }),
+    withCharts: (ids) => toSave({ ...plain, charts: charts.filter(({ id }) => ids.includes(id)) }).text,
+  }
 }
 
 const without = (content: Content, keys: readonly string[]): Content =>
@@ -85,7 +93,7 @@ function drawnIn({ charts }: Content, { metrics }: StudyDescription): string[] |
 }
 
 /** One chart for each metric; none if nothing varies. */
-export function chartsOf(study: StudyDescription, metrics: readonly string[]): object[] {
+export function chartsOf(study: StudyDescription, metrics: readonly string[]): { id: string }[] {
   const charts = metrics.map((y) => ({ id: y.replaceAll(/[^\w.-]+/g, '-'), ...completedChart(study, { y: [y] }) }))
   return charts.filter(({ x }) => x !== '')
 }
@@ -171,5 +179,5 @@ const codeFile = /[^\s,()[\]{}"']*\.[cm]?[jt]s\b/g
 export function pathFrom(folder: string, path: string): string {
   if (folder === '.' || isAbsolute(path) || !existsSync(path)) return path
   const moved = relative(folder, path).replaceAll('\\', '/')
-  return moved.startsWith('.') ? moved : `./${moved}`
+  return moved.startsWith('.') || isAbsolute(moved) ? moved : `./${moved}`
 }

@@ -6,6 +6,7 @@
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { getHeapStatistics } from 'node:v8'
+import { noteInput } from '../../../../analysis/write-guard.ts'
 import { unzipSync } from 'fflate'
 
 /** Most bytes of a file, and of all files in an archive, when unpacked. A text in Node holds little more. */
@@ -94,6 +95,7 @@ function unzipped(bytes: Buffer): Unpacked[] {
  * @throws Error that says what is wrong with "it", at once where it is too large
  */
 export function dataFiles(file: string): Unpacked[] {
+  noteInput(file)
   const { size } = statSync(file)
   // A pipe has no size, and can be read only once.
   const start = size > 0 ? firstBytes(file) : Buffer.alloc(0)

@@ -7,6 +7,7 @@ import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { StringDecoder } from 'node:string_decoder'
 import { Gunzip } from 'fflate'
+import { noteInput } from '../../../../analysis/write-guard.ts'
 import { tellOfFile } from '../../../../models/framework/parameters/data/input-texts.ts'
 import { utf16Of } from '../../../../analysis/text-of-file.ts'
 import { beginningOf, type LogText } from '../logs/lines.ts'
@@ -33,6 +34,7 @@ const largestHole = 1e9
  * @throws Error such as "it is a workbook", to which the caller adds the name of the file
  */
 export function fileTexts(file: string, path: string): FileText[] {
+  noteInput(file)
   const { size, mtimeMs } = statSync(file)
   // A pipe has no size, and can be read only once.
   const start = size > 0 ? firstBytes(file) : undefined

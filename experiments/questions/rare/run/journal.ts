@@ -1,7 +1,7 @@
-import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
-import { join, resolve } from 'node:path'
-import { checkWritable } from '../../../../analysis/atomic-file.ts'
+import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { refuseNewerFormat } from '../../../../analysis/errors.ts'
+import { checkResults, claimFolder } from '../../../../analysis/write-guard.ts'
 import { shortHash } from '../../../../models/framework/values/hash.ts'
 import type { Model } from '../../../../models/framework/model/definition.ts'
 import { codeOf, runCodeHash } from '../../../run/store/code-hash.ts'
@@ -11,6 +11,11 @@ import { workerModule } from './workers.ts'
 
 /** The format of journal.jsonl and rare.json. It is the first key of both; files without it have format 1. */
 export const rareFormat = 1
+
+/** The files of the charts that answers may have. */
+export const rareCharts = ['probability', 'mean-time'].flatMap((id) =>
+  ['svg', 'png', 'pdf', 'txt'].map((format) => `${id}.${format}`),
+)
 
 /** The results of finished tasks in a folder. */
 export interface TaskJournal extends ResultCache {
@@ -35,9 +40,9 @@ const read = (_: string, value: unknown): unknown =>
 export function openJournal(folder: string, { name, program }: Model, fresh: boolean): TaskJournal {
   const code = shortHash(runCodeHash(name, program) + codeOf([workerModule]).hash, 16)
   const file = join(folder, 'journal.jsonl')
-  checkWritable(folder, 'folder')
   if (!fresh) for (const path of [file, join(folder, 'rare.json')]) refuseNewerFormat(path, formatOf(path), rareFormat)
-  mkdirSync(resolve(folder), { recursive: true })
+  checkResults(folder, ['rare.csv', 'rare.json', ...rareCharts])
+  claimFolder(folder)
   const close = lockFolder(folder)
   if (fresh) rmSync(file, { force: true })
   const text = existsSync(file) ? readFileSync(file, 'utf8') : ''

@@ -1,7 +1,6 @@
-import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { rareFormat } from './journal.ts'
-import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
+import { rareCharts, rareFormat } from './journal.ts'
+import { writeOrDelete, writeWholeFile } from '../../../../analysis/atomic-file.ts'
 import { type Columns, factorText } from '../../../../analysis/csv/factor-table.ts'
 import { packageVersion } from '../../../../models/framework/package-root.ts'
 import type { PlannedStudy } from '../../../study/planned.ts'
@@ -67,8 +66,7 @@ export async function writeAnswers(
   }
   writeWholeFile(join(folder, 'rare.json'), `${JSON.stringify(record, undefined, 2)}\n`)
   // The charts of an earlier question would be mistaken for charts of this question.
-  for (const id of ['probability', 'mean-time'])
-    for (const format of ['svg', 'png', 'pdf', 'txt']) rmSync(join(folder, `${id}.${format}`), { force: true })
+  for (const name of rareCharts) writeOrDelete(join(folder, name), undefined)
   if (answers.length === 1) return []
   const [{ drawAnswers }, { renderPng }, { renderPdf }] = await Promise.all([
     import('./chart.ts'),

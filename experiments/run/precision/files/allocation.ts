@@ -4,9 +4,9 @@
  * for.
  * @module
  */
-import { readFileSync, rmSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
+import { writeOrDelete } from '../../../../analysis/atomic-file.ts'
 import { fromJson, toJson } from '../../../../analysis/json.ts'
 import { withStoredIds } from '../../store/stored-ids.ts'
 import type { Study } from '../../../study/study.ts'
@@ -19,14 +19,12 @@ import { pointsOf } from '../../../study/design/plan.ts'
 /** File in a results folder that holds the number of replications of each design point. */
 const allocationFile = 'allocation.json'
 
-/** Writes how many replications each design point has got, so that they can be repeated without a clock, or a search. */
-export function writeAllocation(out: string, allocation: Readonly<Record<string, number>>): void {
-  writeWholeFile(join(out, allocationFile), `${toJson(allocation)}\n`)
-}
-
-/** Removes what an earlier sweep of another kind has written there. */
-export function removeAllocation(out: string): void {
-  rmSync(join(out, allocationFile), { force: true })
+/**
+ * Writes how many replications each design point has got, so that they can be repeated without a clock, or a search.
+ * Without an allocation, it deletes that of an earlier sweep.
+ */
+export function writeAllocation(out: string, allocation: Readonly<Record<string, number>> | undefined): void {
+  writeOrDelete(join(out, allocationFile), allocation && `${toJson(allocation)}\n`)
 }
 
 /** What a command may say about the number of replications. */

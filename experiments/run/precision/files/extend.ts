@@ -1,9 +1,12 @@
 import { join } from 'node:path'
 import { readRecords } from '../../../../analysis/csv/files/read-tables.ts'
+import { groupBy } from '../../../../analysis/group-by.ts'
 import { readManifest } from '../../../../analysis/manifest.ts'
 import { list } from '../../../../analysis/methods/words.ts'
+import { smallest } from '../../../../models/framework/values/extremes.ts'
+import { caught } from '../../../../models/framework/values/value-problem.ts'
 import { editsSince } from '../../store/study-of-folder.ts'
-import { planSettings } from '../../../study/design/plan.ts'
+import { planSettings, pointsOf, specOf } from '../../../study/design/plan.ts'
 import { runCode } from '../../store/code-hash.ts'
 import { idRuleOf } from '../../store/id-rule.ts'
 import { Journal } from '../../store/journal.ts'
@@ -35,12 +38,39 @@ export function extendedStudy(asked: Study, out: string, more: number, sameCode 
   const reason = otherRuns(study, out, rows, allocation) ?? (sameCode ? undefined : otherCode(study, out, rows))
   if (reason !== undefined) throw new Error(`${reason} Run "meanwhile sweep" first to complete the missing runs.`)
   const extended = [...allocation].map(([point, count]): [string, number] => [point, count + more])
-  const fewest = extended.reduce((least, [, count]) => Math.min(least, count), Infinity)
+  const fewest = smallest(extended.map(([, count]) => count))
   return {
     ...study,
-    description: { ...study.description, replications: fewest },
+    description: { ...study.description, replications: fewest, extended: Object.fromEntries(extended) },
     allocation: Object.fromEntries(extended),
   }
+}
+
+/** A study that keeps the replications which `extend` has added to its results. New design points get as many. */
+export function withExtension(study: AllocatedStudy, out: string): AllocatedStudy {
+  const saved = (study.allocation ?? study.allocate) === undefined ? savedExtension(out) : undefined
+  if (saved === undefined) return study
+  const points = pointsOf(study)
+  const fewest = smallest(Object.values(saved))
+  // A design point gets another id when a free factor is renamed, and keeps its runs.
+  const hasAddedRun = (): boolean => {
+    const ids = Journal.savedIds(out, undefined, idRuleOf(study))
+    return points.some((point) => ids.has(specOf(planSettings(study), point, fewest - 1).id))
+  }
+  if (!points.some(({ id }) => id in saved) && !hasAddedRun()) return study
+  const replications = Math.max(study.description.replications, fewest)
+  const extended = Object.fromEntries(points.map(({ id }) => [id, saved[id] ?? replications]))
+  return { ...study, description: { ...study.description, replications, extended } }
+}
+
+function savedExtension(out: string): Record<string, number> | undefined {
+  const manifest = caught(Error, () => readManifest(out))
+  if (manifest instanceof Error) return undefined
+  if (manifest.study.extended !== undefined || !manifest.command.startsWith('meanwhile extend '))
+    return manifest.study.extended
+  // The manifests of release 1 tell it only by their command.
+  const rows = groupBy(readRecords(join(out, 'runs.csv'), manifest.study), ({ point }) => point)
+  return Object.fromEntries(Array.from(rows, ([point, { length }]) => [point, length]))
 }
 
 type Runs = readonly { readonly id: string }[]

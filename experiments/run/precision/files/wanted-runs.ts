@@ -1,5 +1,11 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import type { RunRecord } from '../../../../analysis/record.ts'
-import type { RunSpec } from '../../../study/design/plan.ts'
+import { planSettings, pointsOf, type RunSpec } from '../../../study/design/plan.ts'
+import { studiesIn, type VariantStudy } from '../../../study/variants/read-variants.ts'
+import { Journal } from '../../store/journal.ts'
+import { withStoredIds } from '../../store/stored-ids.ts'
+import { pilotSpecs } from '../pilot-runs.ts'
 import { computedOf, withComputed } from '../../../study/metrics/derived-metrics.ts'
 import { samplerOf } from '../sampler.ts'
 import type { Study } from '../../../study/study.ts'
@@ -18,4 +24,16 @@ export function wantedRuns(study: Study, folder: string): RunSpec[] {
     for (const spec of round) specs.push(spec)
     if (round.length === 0 || round.some(({ id }) => !saved.has(id))) return specs
   }
+}
+
+/** Whether a folder has time series, and its journal lacks the runs of those that the study asks for now. */
+export function hasOtherSeries(whole: Study | VariantStudy, folder: string): boolean {
+  return studiesIn(whole).some((variant) => {
+    const own = join(folder, variant.folder)
+    const { series } = variant.study.rules
+    if (series === undefined || !existsSync(join(own, 'series.csv'))) return false
+    const study = withStoredIds(variant.study, own)
+    const saved = Journal.savedIds(own, undefined, idRuleOf(study))
+    return saved.size > 0 && !pilotSpecs(planSettings(study), pointsOf(study), series).some(({ id }) => saved.has(id))
+  })
 }

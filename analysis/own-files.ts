@@ -1,0 +1,148 @@
+/**
+ * Which files Meanwhile has written. It may replace or delete no others.
+ *
+ * A results folder has a list of its files, each with the hash of its content. Files elsewhere, such as that of
+ * `--requests`, are in lists in the user's cache folder. A list only grows, so processes can share it and a crash loses
+ * no entry. A file that has been edited has another hash, and so is the user's.
+ */
+import { createHash } from 'node:crypto'
+import { appendFileSync, closeSync, existsSync, mkdirSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { cacheFolder } from './cache-record.ts'
+
+export const listName = '.meanwhile-files'
+
+/** The hash of a file's content, piece by piece. It ignores carriage returns, which Git adds on Windows. */
+export class ContentHash {
+  readonly #hash = createHash('sha256')
+
+  add(bytes: Uint8Array): this {
+    this.#hash.update(bytes.includes(13) ? bytes.filter((byte) => byte !== 13) : bytes)
+    return this
+  }
+
+  digest(): string {
+    return this.#hash.digest('hex').slice(0, 16)
+  }
+}
+
+/** Each chunk overwrites the one before. */
+export function* chunksOf(path: string): Generator<Buffer> {
+  const descriptor = openSync(path, 'r')
+  const bytes = Buffer.allocUnsafe(65_536)
+  try {
+    for (let size; (size = readSync(descriptor, bytes)) > 0;) yield bytes.subarray(0, size)
+  } finally {
+    closeSync(descriptor)
+  }
+}
+
+export function hashOfFile(path: string): string {
+  const hash = new ContentHash()
+  for (const chunk of chunksOf(path)) hash.add(chunk)
+  return hash.digest()
+}
+
+export const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile()
+
+/** Whether there is a file at a path, and its first 64 KiB match. */
+export function beginsWith(path: string, signature: RegExp): boolean {
+  if (!isFile(path)) return false
+  const [start = ''] = chunksOf(path)
+  return signature.test(String(start))
+}
+
+/** A crash may leave the first line of a journal cut off, or as zero bytes. */
+const journalStart = /^(\{"(journal|format|code)":|\{("\w*"?)?$|\0|$)/
+
+/** Files that need no list, since their name and their first bytes identify them. */
+const selfDescribing: readonly (readonly [name: RegExp, signature: RegExp])[] = [
+  [/^(journal(\.[\w.-]+)?\.ndjson|journal\.jsonl|slurm\/results\..+\.ndjson)$/, journalStart],
+  [/^journal\.lock$/, /^(\{"pid":|\0)/],
+  [/^(previous-tables\/)?manifest\.json$/, /"schema":\s*"meanwhile\/manifest@/],
+  [/^(previous-tables\/)?inputs\/[^/]+@[0-9a-f]{16}$/, /^/],
+  [/^slurm\/order\.\w+\.json$/, /^\{"specs":/],
+  [/^slurm\/log\/\d+_\d+\.out$/, /^/],
+  [/^index\.html$/, /<title>First results<\/title>/],
+  [/(^|\/)study\.schema\.json$/, /"title": "A study of this project"/],
+]
+
+/** The folders that have such files, from a results folder. */
+export const foldersOfSelfDescribing = [
+  '',
+  'inputs/',
+  'previous-tables/',
+  'previous-tables/inputs/',
+  'slurm/',
+  'slurm/log/',
+]
+
+/**
+ * @param name path from the folder, with forward slashes
+ * @param content the file to judge, if it does not have its name yet
+ */
+export function describesItself(folder: string, name: string, content = join(folder, name)): boolean {
+  return selfDescribing.some(([pattern, signature]) => pattern.test(name) && beginsWith(content, signature))
+}
+
+interface Entry {
+  /** The path from the folder of the list, with forward slashes. */
+  readonly name: string
+  readonly hash: string
+}
+
+const lineOf = ({ name, hash }: Entry): string => `${hash} ${name}\n`
+
+/** The files that Meanwhile has written in or below a folder. */
+export class FileList {
+  readonly folder: string
+  readonly #path: string
+  readonly #initial: () => Entry[]
+  #entries: Entry[] | undefined
+
+  /**
+   * @param folder a real path, if the list is in the cache
+   * @param initial the entries of a list that does not exist yet
+   */
+  constructor(folder: string, place: 'in the folder' | 'in the cache', initial = (): Entry[] => []) {
+    const key = new ContentHash().add(Buffer.from(folder)).digest()
+    this.folder = folder
+    this.#path = place === 'in the folder' ? join(folder, listName) : join(cacheFolder('written'), key)
+    this.#initial = initial
+  }
+
+  get entries(): readonly Entry[] {
+    return (this.#entries ??= existsSync(this.#path) ? this.#read() : this.#initial())
+  }
+
+  /** Whether the file is there, as Meanwhile has written it. */
+  has(name: string): boolean {
+    const path = join(this.folder, name)
+    if (describesItself(this.folder, name)) return true
+    return this.hashesOf(name).length > 0 && isFile(path) && this.hashesOf(name).includes(hashOfFile(path))
+  }
+
+  hashesOf(name: string): string[] {
+    return this.entries.flatMap((entry) => (entry.name === name ? entry.hash : []))
+  }
+
+  create(): void {
+    if (existsSync(this.#path)) return
+    mkdirSync(dirname(resolve(this.#path)), { recursive: true })
+    appendFileSync(this.#path, this.entries.map(lineOf).join(''))
+  }
+
+  add(name: string, hash: string): void {
+    if (this.hashesOf(name).includes(hash)) return
+    this.create()
+    appendFileSync(this.#path, lineOf({ name, hash }))
+    this.#entries = undefined
+  }
+
+  #read(): Entry[] {
+    const lines = readFileSync(this.#path, 'utf8').matchAll(/([0-9a-f]{16}) ([^\r\n]+)/g)
+    const all = Array.from(lines, ([, hash, name]) => ({ hash: hash!, name: name! }))
+    // The list may come with somebody else's results.
+    return all.filter(({ name }) => !name.split(/[\\/]/).includes('..'))
+  }
+}

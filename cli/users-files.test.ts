@@ -1,0 +1,320 @@
+import {
+  appendFileSync,
+  statSync,
+  symlinkSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { dirname, join } from 'node:path'
+import seedrandom from 'seedrandom'
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { listName } from '../analysis/own-files.ts'
+import { exportNames, tableNames } from '../analysis/write-guard.ts'
+import { makeProgram } from './program.ts'
+import { runHere, workInScratchFolder } from './testing/run-here.ts'
+
+workInScratchFolder('users-files')
+let root: string
+let folders = 0
+beforeAll(() => void (root = process.cwd()))
+beforeEach(() => {
+  const folder = join(root, `case-${++folders}`)
+  mkdirSync(folder)
+  process.chdir(folder)
+})
+
+const run = (line: string) => runHere(...line.split(' '))
+const read = (path: string): string => readFileSync(path, 'latin1')
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(path), { recursive: true })
+  writeFileSync(path, text)
+}
+
+function snapshot(folder = '.'): Record<string, string> {
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path))
+  return Object.fromEntries(paths.filter((path) => statSync(path).isFile()).map((path) => [path, read(path)]))
+}
+
+async function succeed(line: string): Promise<string> {
+  const { code, out, err } = await run(line)
+  expect(code === 1 ? `${line}: ${err}` : '').toBe('')
+  return out
+}
+
+const shop = `system:
+  clients: { part: open-clients, rate: 50/s, calls: web }
+  web: { part: station, servers: 1, work: exponential(10ms) }
+run: { warmUp: 1s, horizon: 8s, replications: 3 }
+measure: [clients.meanLatency]
+`
+const sizes = `${shop}vary: { web.servers: [1, 2] }
+charts: [{ id: latency, kind: line, x: web.servers, y: clients.meanLatency }]
+`
+const variants = `${sizes.replace('x: web', 'by: variant, x: web')}variants: { slow: {}, fast: { fix: { web.work: 5ms } } }\n`
+
+describe("in a folder full of a user's files that bear our names", () => {
+  const ofCharts = ['latency', 'calibration', 'clients.meanLatency', 'print/latency', 'drawing'].flatMap((id) =>
+    ['svg', 'pdf', 'png', 'vl.json', 'csv', 'txt', 'tex'].map((format) => `charts/${id}.${format}`),
+  )
+  const names = [
+    ...[...tableNames, ...exportNames, ...ofCharts, ...tableNames.map((name) => `previous-tables/${name}`)],
+    ...'journal.ndjson journal.notes.ndjson journal.lock study.yaml origin.json allocation.json cost.json'.split(' '),
+    ...'measured.csv designs.csv network.json index.html inputs/log.csv slurm/job slurm/submit.sh'.split(' '),
+    ...'variants/notes.txt rare/rare.csv rare/journal.jsonl .search/journal.ndjson .notes.1.part'.split(' '),
+    ...'plan.yaml plan.svg imported.yaml imported-errors.svg sizes-pack.zip studies/study.schema.json'.split(' '),
+    ...'csv json log svg pdf yaml parquet html zip'.split(' ').map((extension) => `mine.${extension}`),
+  ]
+  const given = (name: string): string => join('..', 'given', name)
+  const results = given('results')
+  const until = '--until clients.meanLatency<=15ms --jobs 1'
+  const calibrate = `calibrate ${given('shop.yaml')} --measured ${given('test.csv')} --unknown web.work --requests 2000 --jobs 1`
+  const commit = 'run protocols/two-phase-commit --replications 1 --warm-up 0s --horizon 1s'
+
+  beforeAll(async () => {
+    write('given/shop.yaml', shop)
+    write('given/sizes.yaml', sizes)
+    write('given/variants.yaml', variants)
+    write('given/code.yaml', shop.replace(/web: \{.*/, 'web: { code: ./web.js }').replace('8s', '2s'))
+    write('given/web.js', `export default () => new Response('hello')`)
+    write('given/test.csv', 'rate,mean (ms)\n25,10\n45,12.5\n75,20\n')
+    write('given/times.csv', `time (ms)\n${Array.from({ length: 200 }, (_, i) => 1 + ((i * 37) % 101)).join('\n')}\n`)
+    await succeed('sweep given/sizes.yaml --out given/results --jobs 1')
+    await succeed(
+      'sweep threads/thread-pool --vary threads=1,2 --warm-up 0s --horizon 1s --metric throughput --out given/pool',
+    )
+    await succeed('run given/shop.yaml --otlp given/spans.jsonl')
+  })
+
+  const quick = [
+    `sweep ${given('sizes.yaml')} --jobs 1 --out .`,
+    `sweep ${given('sizes.yaml')} --jobs 1 --fresh --out .`,
+    `sweep ${given('variants.yaml')} --jobs 1 --fresh --out .`,
+    `sweep ${given('shop.yaml')} --vary web.servers=1,2 --jobs 1 --fresh --out .`,
+    `sweep ${given('sizes.yaml')} --shard 1/2 --jobs 1 --out .`,
+    `merge ${given('sizes.yaml')} ${results} --out .`,
+    `best ${given('sizes.yaml')} --metric clients.meanLatency --within 50% --jobs 1 --fresh --out .`,
+    `limit ${given('shop.yaml')} --vary web.servers --smallest ${until} --fresh --results .`,
+    `plan ${given('shop.yaml')} ${until} --results . --out .`,
+    `chart ${results} --out .`,
+    `chart ${results} --theme print --format svg --out .`,
+    `export ${results} --long --out mine.csv`,
+    `export ${results} --dat --out runs.dat`,
+    `export ${results} --parquet --out mine.parquet`,
+    `export ${given('pool')} --requests --out requests.csv`,
+    `export ${results} --observations --out observations.csv`,
+    `report ${results} --out report.html`,
+    `sql from\truns ${results} --parquet runs.parquet`,
+    `compare ${results} ${results} --csv-file mine.csv`,
+    `run ${given('shop.yaml')} --requests requests.csv --observations observations.csv`,
+    `run ${given('shop.yaml')} --trace mine.json`,
+    `run ${given('shop.yaml')} --otlp mine.json`,
+    `${commit} --messages mine.csv`,
+    `${commit} --messages mine.svg`,
+    `rerun ID --results ${results} --trace mine.log`,
+    `fit ${given('times.csv')} --chart mine.svg`,
+    `import ${given('spans.jsonl')}`,
+    `import ${given('spans.jsonl')} --out mine.yaml`,
+  ]
+  const long = [
+    `best ${given('sizes.yaml')} --minimise web.servers ${until} --fresh --out .`,
+    `explain ${given('shop.yaml')} ${until} --results .`,
+    `rare ${given('shop.yaml')} --level web.inside --to 5 --effort 20 --replications 3 --jobs 1 --fresh --out .`,
+    `${calibrate} --out mine.yaml --results .`,
+    `run ${given('code.yaml')} --trace-code mine.log`,
+    `measure ${given('code.yaml')} --calls 20 --samples mine.csv`,
+    'warm-up queueing/mmc --replications 3 --csv-file mine.csv',
+    `pack ${results} --study ${given('sizes.yaml')}`,
+    `pack ${results} --study ${given('sizes.yaml')} --out mine.zip`,
+    'quickstart --main --out .',
+    'explore --export .',
+    'init .',
+  ]
+
+  /** Each refusal names files and changes nothing. The user then moves these away, until the command works, twice. */
+  async function leavesThemUnchanged(command: string): Promise<void> {
+    const random = seedrandom(command)
+    const line = command.replace('ID', read(join(results, 'runs.csv')).split('\n')[1]!.slice(0, 16))
+    for (const name of names) if (line.includes(name) || random() < 0.8) write(name, `The user's ${name}`)
+    const mine = snapshot()
+    for (let successes = 0; successes < 2;) {
+      const before = snapshot()
+      const { code, err } = await run(line)
+      expect(snapshot()).toMatchObject(mine)
+      if (code !== 1) successes++
+      else {
+        const named = Object.keys(mine).filter((name) => err.split(/,? /).some((word) => word.endsWith(name)))
+        expect(successes === 0 && named.length > 0 ? '' : err).toBe('')
+        expect(Object.keys(snapshot())).toEqual(Object.keys(before))
+        for (const name of named) rmSync(name)
+        for (const name of named) delete mine[name]
+      }
+    }
+    expect(Object.keys(mine).length).toBeGreaterThan(10)
+  }
+
+  it.each(quick)('meanwhile %s leaves them unchanged', leavesThemUnchanged)
+  it.each(long)('meanwhile %s leaves them unchanged', { tags: 'long', timeout: 300_000 }, leavesThemUnchanged)
+
+  it('has a case of every option that names a file or a folder to write', () => {
+    const onlyRead =
+      /^(\S+ --(reuse|measured|cpu|manifests|claims|allocation|order|study)|(check|lint|rerun|why) --results)$/
+    // These write only by sweeping, into a folder that has results or a name of its own.
+    const throughSweep = ['extend --out', 'compare --out']
+    const options = makeProgram().commands.flatMap((command) =>
+      command.options.flatMap(({ flags, long: flag, hidden }) =>
+        /<(file|folder)/.test(flags) && (!hidden || flag === '--otlp') ? `${command.name()} ${flag}` : [],
+      ),
+    )
+    const isTried = (option: string): boolean =>
+      [...quick, ...long].some((line) => new RegExp(`^${option.replace(' ', ' (.* )?')} `).test(line))
+    expect(options.filter((one) => !onlyRead.test(one) && !isTried(one)).sort()).toEqual(throughSweep.sort())
+  })
+})
+
+describe('a results folder', () => {
+  const sweep = 'sweep sizes.yaml --jobs 1 --out out'
+  beforeEach(async () => {
+    write('sizes.yaml', sizes)
+    await succeed(sweep)
+  })
+
+  it('keeps a chart or a table that the user has edited, even with --fresh', async () => {
+    for (const name of ['out/charts/latency.svg', 'out/estimates.csv']) appendFileSync(name, 'A note')
+    const before = snapshot()
+    expect((await run(`${sweep} --fresh`)).err).toContain(
+      'out/estimates.csv and out/charts/latency.svg, which have been edited',
+    )
+    expect((await run('chart out')).err).toContain('out/charts/latency.svg, which has been edited')
+    expect(snapshot()).toEqual(before)
+  })
+
+  it('knows its files after it was moved, and given Windows line ends', async () => {
+    renameSync('out', 'moved')
+    for (const name of [listName, 'runs.csv', 'charts/latency.txt'].map((one) => join('moved', one)))
+      writeFileSync(name, read(name).replaceAll('\n', '\r\n'), 'latin1')
+    expect(await succeed('sweep sizes.yaml --jobs 1 --out moved')).toContain('(6 were there already)')
+  })
+
+  it('is recognised without its list, but for the files that the user has added', async () => {
+    await succeed('chart out --theme print --format svg')
+    await succeed('export out --long')
+    await succeed('report out')
+    rmSync(join('out', listName))
+    const added = ['charts/drawing.svg', 'charts/kept/latency.svg', 'inputs/log.csv', 'requests.csv']
+    for (const name of added) cpSync('out/charts/latency.svg', join('out', name))
+    write('shop.yaml', shop)
+    await succeed('sweep shop.yaml --jobs 1 --out out --fresh')
+    const fresh = [
+      listName,
+      'estimates.csv',
+      'formulas.csv',
+      'journal.ndjson',
+      'manifest.json',
+      'runs.csv',
+      'summary.csv',
+    ]
+    const left = Object.keys(snapshot('out')).filter((path) => !path.includes('shop.model'))
+    expect(left.sort()).toEqual([...added, ...fresh].map((name) => join('out', name)).sort())
+  })
+
+  it.each(['journal.ndjson', 'manifest.json', 'series.csv', 'charts/latency.csv', listName])(
+    'refuses an export to its %s, also through a link',
+    async (name) => {
+      symlinkSync('out', 'link', 'junction')
+      expect((await run(`export out --long --out link/${name}`)).err).toContain('belongs to the results in out')
+    },
+  )
+
+  it('keeps, with --fresh, a file that the user has named and an export that the study reads', async () => {
+    await succeed('export out --long --out out/named.csv')
+    await succeed('export out --long')
+    write('replay.yaml', shop.replace('exponential(10ms)', 'empirical(out/long.csv value)').replace('8s', '2s'))
+    await succeed('sweep replay.yaml --jobs 1 --out out --fresh')
+    expect(['out/named.csv', 'out/long.csv', 'out/charts'].map(existsSync)).toEqual([true, true, false])
+  })
+
+  it('keeps the replications of extend in later sweeps, and gives them to new levels', async () => {
+    await succeed('extend sizes.yaml --by 2 --jobs 1 --out out')
+    const extended = read('out/summary.csv')
+    for (const _ of [1, 2]) expect(await succeed(sweep)).toContain('5 replications = 10 runs (10 were there already)')
+    expect(read('out/summary.csv')).toBe(extended)
+    write('sizes.yaml', sizes.replace('[1, 2]', '[1, 2, 3]'))
+    expect(await succeed(sweep)).toContain('5 replications = 15 runs (10 were there already)')
+    expect(await succeed(`${sweep} --fresh`)).toContain('3 replications = 9 runs\n')
+  })
+
+  it('keeps its runs when an option asks for more replications', async () => {
+    expect(await succeed(`${sweep} --replications 5`)).toContain('10 runs (6 were there already)')
+    expect(await succeed('extend sizes.yaml --by 1 --jobs 1 --out out')).toContain('12 runs (10 were there already)')
+  })
+})
+
+it('never writes over an earlier output that the command reads', async () => {
+  write('shop.yaml', shop)
+  await succeed('run shop.yaml --replications 1 --requests requests.csv')
+  const log = read('requests.csv')
+  write('replay.yaml', shop.replace('exponential(10ms)', 'empirical(requests.csv start)'))
+  expect((await run('run replay.yaml --requests ./requests.csv')).err).toContain('it is also an output of this command')
+  expect(read('requests.csv')).toBe(log)
+})
+
+it('removes the temporary file of a process that was killed while it wrote the same output', async () => {
+  write('shop.yaml', shop)
+  // No process has a number above 2 ** 22 on Linux.
+  write('.requests.csv.9999999.part', 'half')
+  await succeed('run shop.yaml --replications 1 --requests requests.csv')
+  expect(readdirSync('.').sort()).toEqual(['requests.csv', 'shop.yaml'])
+})
+
+describe('a sweep in one line', () => {
+  const options = '--horizon 5s --jobs 1 --out out'
+  beforeEach(async () => {
+    write('shop.yaml', shop)
+    await succeed(`sweep shop.yaml --vary web.servers=1,2 ${options}`)
+  })
+
+  it.each([
+    ['shop.yaml --vary web.servers=1,2,3', '9 runs (6 were there already)'],
+    ['shop.yaml --vary web.servers=1,2 --replications 4', '8 runs (6 were there already)'],
+    ['out/study.yaml', '6 runs (6 were there already)'],
+    ['out/study.yaml --vary web.servers=1,2,3', '9 runs (6 were there already)'],
+    ['out/study.yaml --replications 4', '8 runs (6 were there already)'],
+  ])('goes on with sweep %s', async (words, runs) => {
+    expect(await succeed(`sweep ${words} ${options}`)).toContain(runs)
+    expect(await succeed('sweep out/study.yaml --jobs 1')).toMatch(/= (\d) runs \(\1 were there already\)/)
+  })
+
+  it('refuses other settings, and keeps an edited study', async () => {
+    const more = `sweep shop.yaml --vary web.servers=1,2,3 ${options}`
+    expect((await run(`${more} --set web.work=1ms`)).err).toContain('holds another study')
+    appendFileSync('out/study.yaml', 'lesson: Mine.\n')
+    expect((await run(`${more} --fresh`)).err).toContain('out/study.yaml, which has been edited')
+    rmSync('out/study.yaml')
+    expect(await succeed(more)).toContain('(6 were there already)')
+  })
+})
+
+it.each([
+  ['exponential(10ms)', 'exponential(5ms)'],
+  ['[1, 2] }', '[1, 2, 3] }'],
+  ['where: web.servers > 1\n', ''],
+  ['replications: 3', 'replications: 3, confidence: 99%'],
+  ['replications: 3', 'replications: 4'],
+  ['system:', 'sistem:'],
+])('shows no old numbers for a study in which %j has become %j', async (before, after) => {
+  const study = `${sizes}where: web.servers > 1\nclaims: [{ claim: Quick., expect: clients.meanLatency < 1s }]\n`
+  write('sizes.yaml', study)
+  await succeed('sweep sizes.yaml --jobs 1')
+  write('sizes.yaml', study.replace(before, after))
+  for (const command of ['check', 'chart', 'report', 'methods', 'export --long']) {
+    const { code, out, err } = await run(`${command} sizes.yaml`)
+    expect([code, out, err]).toEqual([1, '', expect.stringContaining('sizes.yaml')])
+  }
+})
