@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { arch, cpus, platform } from 'node:os'
 import { basename, dirname, join } from 'node:path'
+import * as z from 'zod'
 import { writeWholeFile } from './atomic-file.ts'
 import { designOrder } from './design-order.ts'
 import { AnalysisError, fileError } from './errors.ts'
@@ -266,91 +267,52 @@ export function readManifest(resultsDir: string): Manifest {
 }
 
 function checked(path: string, data: unknown): Manifest {
-  const found = isMap(data) ? data['schema'] : undefined
-  if (!isMap(data) || found !== manifestSchema) {
+  const found = (data as { schema?: unknown } | null)?.schema
+  if (found !== manifestSchema) {
     const given = found === undefined ? 'no "schema"' : `schema ${JSON.stringify(found)}`
     throw new AnalysisError(`${path} has ${given}; expected "${manifestSchema}", as written by \`meanwhile run\`.`)
   }
-  checkManifest(path, data)
-  return data as unknown as Manifest
+  const [issue] = usedFields.safeParse(data, { reportInput: true }).error?.issues ?? []
+  if (issue === undefined) return data as Manifest
+  const place = z.core.toDotPath(issue.path)
+  const given = issue.input === undefined ? `no "${place}"` : `"${place}": ${JSON.stringify(issue.input)}`
+  throw new AnalysisError(`${path} has ${given}; expected ${issue.message}. Run the study again to rewrite it.`)
 }
 
-/** What a value has to be, as a noun phrase, and whether it is. */
-type Rule = readonly [expected: string, holds: (value: unknown) => boolean]
-type Rules = Readonly<Record<string, Rule>>
-type Entries = Readonly<Record<string, unknown>>
+// The error of each schema is the noun phrase that follows "expected".
+const map = (fields: z.ZodRawShape = {}): z.ZodType => z.object(fields, 'a map')
+const list = (entry: z.ZodType): z.ZodType => z.array(entry, 'a list')
+const text = z.string('some text')
+const count = z.int('an integer >= 0').min(0)
+const share = z.number('a number between 0 and 1').gt(0).lt(1)
+// Unlike `z.number`, these two allow Infinity.
+const time = z.custom((value) => typeof value === 'number' && value >= 0, 'a number of seconds >= 0')
+const level = z.custom((value) => /^(number|string|boolean)$/.test(typeof value), 'a number, a string or a boolean')
+const variantFolder = z.string(`a folder under ${variantsFolder}/`).regex(/^variants\/[a-z0-9-]+$/)
 
-const text: Rule = ['some text', (value) => typeof value === 'string']
-const count: Rule = ['an integer >= 0', (value) => Number.isSafeInteger(value) && (value as number) >= 0]
-const time: Rule = ['a number of seconds >= 0', (value) => typeof value === 'number' && value >= 0]
-const share: Rule = ['a number between 0 and 1', (value) => typeof value === 'number' && value > 0 && value < 1]
-const list: Rule = ['a list', Array.isArray]
-const map: Rule = ['a map', isMap]
-const levels: Rule = [
-  'a list of numbers, strings or booleans',
-  (value) => Array.isArray(value) && value.every((level) => ['number', 'string', 'boolean'].includes(typeof level)),
-]
-const optional = ([expected, holds]: Rule): Rule => [expected, (value) => value === undefined || holds(value)]
-
-const variants: Rule = [
-  `a list with the name, the study and the folder under ${variantsFolder}/ of each`,
-  (value) =>
-    Array.isArray(value) &&
-    value.every((one) => isMap(one) && isMap(one['study']) && /^variants\/[a-z0-9-]+$/.test(String(one['folder']))),
-]
-
-const quantity: Rules = { name: text, unit: text }
-/** The lists of a study, and what each of their entries has. */
-const lists: Readonly<Record<string, Rules>> = {
-  parameters: quantity,
-  factors: { ...quantity, levels },
-  metrics: { ...quantity, quantile: optional(share), of: optional(text) },
-  charts: { id: text, kind: text },
-}
-const study: Rules = {
-  name: text,
-  title: text,
-  model: text,
-  seed: text,
-  confidence: share,
-  replications: count,
-  warmUp: time,
-  horizon: time,
-  added: optional(map),
-  set: optional(map),
-  windows: optional(map),
-  variants: optional(variants),
-}
-const design: Rules = { points: count, runs: count, fixed: optional(map), derived: optional(map) }
-
-/**
- * Validates the fields of a manifest that the commands use.
- * @throws AnalysisError that names the first invalid value
- */
-function checkManifest(path: string, manifest: Entries): void {
-  check(path, '', manifest, { study: map, design: map, code: map, command: text, version: text, failures: list })
-  const described = manifest['study'] as Entries
-  check(path, 'study.', described, { ...Object.fromEntries(Object.keys(lists).map((key) => [key, list])), ...study })
-  for (const [key, rules] of Object.entries(lists)) {
-    for (const [i, entry] of (described[key] as unknown[]).entries()) {
-      const place = `study.${key}[${i}]`
-      if (!isMap(entry)) throw problem(path, place, entry, 'a map')
-      check(path, `${place}.`, entry, rules)
-    }
-  }
-  check(path, 'design.', manifest['design'] as Entries, design)
-}
-
-function check(path: string, place: string, values: Entries, rules: Rules): void {
-  for (const [key, [expected, holds]] of Object.entries(rules))
-    if (!holds(values[key])) throw problem(path, place + key, values[key], expected)
-}
-
-function problem(path: string, place: string, value: unknown, expected: string): AnalysisError {
-  const found = value === undefined ? `has no "${place}"` : `has "${place}": ${JSON.stringify(value)}`
-  return new AnalysisError(`${path} ${found}; expected ${expected}. Run the study again to rewrite it.`)
-}
-
-function isMap(value: unknown): value is Entries {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
+/** The fields of a manifest that the commands use. */
+const usedFields = map({
+  command: text,
+  version: text,
+  code: map(),
+  study: map({
+    name: text,
+    title: text,
+    model: text,
+    seed: text,
+    confidence: share,
+    replications: count,
+    warmUp: time,
+    horizon: time,
+    parameters: list(map({ name: text, unit: text })),
+    factors: list(map({ name: text, unit: text, levels: list(level) })),
+    metrics: list(map({ name: text, unit: text, quantile: share.optional(), of: text.optional() })),
+    charts: list(map({ id: text, kind: text })),
+    added: map().optional(),
+    set: map().optional(),
+    windows: map().optional(),
+    variants: list(map({ study: map(), folder: variantFolder })).optional(),
+  }),
+  design: map({ points: count, runs: count, fixed: map().optional(), derived: map().optional() }),
+  failures: list(z.unknown()),
+})
