@@ -83,7 +83,7 @@ export function clashesIn(variants: readonly Variant[]): Map<string, string> {
         return [[name, `"${name}" is ${first!.what} for "${first!.variant}", but ${other.what} for "${other.variant}"`]]
       const [within, all] = [true, false].map((is) => [first!, ...others].find(({ withinSlo }) => withinSlo === is))
       if (!within || !all) return []
-      const text = `"${name}" counts the requests within slo for "${within.variant}", but all successes for "${all.variant}", which has sloGoodput for that`
+      const text = `"${name}" counts the requests within slo for "${within.variant}", but all successes for "${all.variant}"`
       return [[name, text]]
     }),
   )

@@ -64,7 +64,7 @@ describe('RPC over TCP', () => {
   })
 
   it('fails a call whose connection has broken', () => {
-    const own = { load: 'serial', clients: 1, think: 1, calls: 1, attempts: 1, timeout: 'unlimited', deadline: '1h' }
+    const own = { load: 'closed', clients: 1, think: 1, calls: 1, attempts: 1, timeout: 'unlimited', deadline: '1h' }
     const faults = '[{kind: partition, role: server, at: 0.5s, for: 1000s}]'
     expect(run(rpc, own, { ...near, faults }, 0, 950).success).toBe(0)
   })
@@ -93,7 +93,7 @@ describe('RPC over TCP', () => {
 })
 
 it('a pause of an RPC client may stretch its back-off beyond the deadline', () => {
-  const own = { load: 'serial', clients: 1, think: 1, calls: 1, timeout: 0.1, deadline: 1, backoffBase: 0.2 }
+  const own = { load: 'closed', clients: 1, think: 1, calls: 1, timeout: 0.1, deadline: 1, backoffBase: 0.2 }
   const faults = '[{kind: crash, role: server, at: 0.5s}, {kind: pause, role: clients, at: 1.101s, for: 2s}]'
   expect(run(rpc, own, { latency: '1ms', faults }, 0, 10).success).toBe(0)
 })

@@ -49,7 +49,7 @@ describe('slo', () => {
   })
 
   it('gives the rate of lookups on a ring, however long the last ones take', async () => {
-    const fix = { slo: '1000s', nodes: 64, lookups: 1000, lookupRate: 1000 }
+    const fix = { slo: '1000s', nodes: 64, lookups: 1000, arrivalRate: 1000 }
     expectNear((await ask({ model: 'p2p/chord', fix }, {})).row('goodput'), 1000)
   })
 
@@ -81,9 +81,9 @@ describe('slo', () => {
     expect(row('clients.goodput').flags).toEqual(expect.arrayContaining(['SHORT', 'FALLING']))
   })
 
-  it('leaves the goodput of rpc/retries as it is', async () => {
+  it('leaves the throughput as it is', async () => {
     const { row } = await ask({ model: 'rpc/retries', fix: { slo: '1us' } }, { warmUp: 1, horizon: 3 })
-    expect([row('goodput').estimate > 0, row('sloGoodput').estimate]).toEqual([true, 0])
+    expect([row('throughput').estimate > 0, row('goodput').estimate]).toEqual([true, 0])
   })
 })
 
@@ -199,9 +199,9 @@ describe('both keys', () => {
   })
 
   it.each([
-    ['threads/thread-pool', { load: 'open', arrivalRate: 900, queueLimit: 2 }, 'goodput', 'p99Response', 5],
-    ['servers/organisation', { arrivalRate: 3000, backlog: 2, synRetries: 0 }, 'goodput', 'p99Response', 5],
-    ['rpc/retries', { errorShare: 0.9 }, 'sloGoodput', 'p99Latency', 20],
+    ['threads/thread-pool', { load: 'open', arrivalRate: 900, queueLimit: 2 }, 'goodput', 'p99Latency', 5],
+    ['servers/organisation', { arrivalRate: 3000, backlog: 2, synRetries: 0 }, 'goodput', 'p99Latency', 5],
+    ['rpc/retries', { errorShare: 0.9 }, 'goodput', 'p99Latency', 20],
     ['p2p/bittorrent', { leechers: 100, fileSize: '4MB', pieces: 20, abortRate: 0.01 }, 'goodput', 'p95Download', 2000],
   ])('apply to %s', async (model, setting, goodput, percentile, horizon) => {
     const { row } = await ask(

@@ -116,7 +116,7 @@ describe('a sizing policy sets the size', () => {
     const model = await loadModel('servers/organisation')
     const grown = { poolSize: 1, sizing: () => 8, sizingInterval: '10ms' }
     const large = { poolSize: 8 }
-    expect(run(model, grown)['meanResponse']! / run(model, large)['meanResponse']!).toBeCloseTo(1, 1)
+    expect(run(model, grown)['meanLatency']! / run(model, large)['meanLatency']!).toBeCloseTo(1, 1)
   })
 
   it('of the copies of an autoscaler', async () => {
@@ -186,7 +186,7 @@ describe.each([
     const results = run(await loadModel(name), { ...setting, admission }, 1000)
     // At a load of 1, the four states are equally likely. An admitted job finds one job on average.
     expect(results['rejection']).toBeCloseTo(0.25, 1.7)
-    expect(results['meanResponse']! / 0.02).toBeCloseTo(1, 1)
+    expect(results['meanLatency']! / 0.02).toBeCloseTo(1, 1)
   })
 
   it('makes a loss system by dropping every job that has waited', async () => {
@@ -196,7 +196,7 @@ describe.each([
     const results = run(await loadModel(name), { ...setting, admission }, 1000)
     // Erlang B for one server at a load of 1.
     expect(results['rejection']).toBeCloseTo(0.5, 1.7)
-    expect(results['meanResponse']! / 0.01).toBeCloseTo(1, 1)
+    expect(results['meanLatency']! / 0.01).toBeCloseTo(1, 1)
   })
 
   it('is refused for clients that would try again in no time', async () => {

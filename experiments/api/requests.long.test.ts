@@ -69,22 +69,22 @@ it.each([
   [
     'an iterative server at 120 %',
     server({ organisation: 'iterative', arrivalRate: 120, blocking: '8ms' }, { horizon: 60, replications: 3 }),
-    'meanResponse',
+    'meanLatency',
     'UNSTABLE',
   ],
   [
     'an event loop at 102 %',
     server({ organisation: 'event-driven', arrivalRate: 10.2, cpu: '100ms' }),
-    'p99Response',
+    'p99Latency',
     'UNSTABLE',
   ],
   [
     'a pool with switches at 102 %',
     pool({ arrivalRate: 10.2, cpu: '100ms', contextSwitch: '1us' }),
-    'meanResponse',
+    'meanLatency',
     'UNSTABLE',
   ],
-  ['calls at 101 %', rpc({ callRate: 20.2, executionTime: 'exponential(50ms)' }), 'meanLatency', 'UNSTABLE'],
+  ['calls at 101 %', rpc({ arrivalRate: 20.2, executionTime: 'exponential(50ms)' }), 'meanLatency', 'UNSTABLE'],
   [
     'a seed at 133 %',
     swarm({ arrivals: 'poisson', distribution: 'client-server' }, { horizon: 1000 }),
@@ -113,11 +113,11 @@ describe('a run that is short for its queue', () => {
   // M/M/1 at 90 % has a relaxation time of 19 s, so it needs 760 s. Its throughput is the arrival rate.
   const run = { warmUp: 50, horizon: 350 }
   const work = 'exponential(45ms)'
-  const calls = (timeout: string) => rpc({ callRate: 20, executionTime: work, timeout }, run)
+  const calls = (timeout: string) => rpc({ arrivalRate: 20, executionTime: work, timeout }, run)
 
   it.each([
-    [pool({ arrivalRate: 20, threads: 1, cpu: work }, run), 'meanResponse', 'throughput'],
-    [calls('unlimited'), 'meanLatency', 'goodput'],
+    [pool({ arrivalRate: 20, threads: 1, cpu: work }, run), 'meanLatency', 'throughput'],
+    [calls('unlimited'), 'meanLatency', 'throughput'],
     [behind({ part: 'balancer' }, 1, 'exponential(90ms)', run), 'clients.meanLatency', 'clients.throughput'],
   ])('doubts the latency, but not the throughput (%#)', async (study, latency, throughput) => {
     const { doubts } = await ask(study)
@@ -125,7 +125,7 @@ describe('a run that is short for its queue', () => {
   })
 
   it('doubts the throughput if callers give up before the queue settles', async () => {
-    expect((await ask(calls('10s'))).doubts('goodput')).toContain('SHORT')
+    expect((await ask(calls('10s'))).doubts('throughput')).toContain('SHORT')
   })
 
   const sessions = {
@@ -157,7 +157,7 @@ describe('a run that is short for its queue', () => {
 it('clients with a constant think time are flagged until their first wave has spread', async () => {
   // The finite-source queue gives 194 ms and 4.95/s, whatever the distribution of the think time.
   const clients = { clients: 100, think: 20, poolSize: 1, cpu: 'exponential(100ms)' }
-  expect((await ask(server(clients, { warmUp: 41, horizon: 122 }))).doubts('meanResponse')).toContain('SHORT')
+  expect((await ask(server(clients, { warmUp: 41, horizon: 122 }))).doubts('meanLatency')).toContain('SHORT')
   expect((await ask(server(clients, { warmUp: 10, horizon: 40 }))).doubts('throughput')).toContain('SHORT')
 })
 
@@ -169,18 +169,18 @@ it('an overloaded pool that has not yet filled does not show its capacity', asyn
 
 it('only clients that stay in step need a run of several think times', async () => {
   const doubtsWith = async (think: string) =>
-    (await ask(server({ clients: 200, think, cpu: '50ms' }, { warmUp: 50, horizon: 550 }))).doubts('meanResponse')
+    (await ask(server({ clients: 200, think, cpu: '50ms' }, { warmUp: 50, horizon: 550 }))).doubts('meanLatency')
   expect(await doubtsWith('exponential(100s)')).toEqual([])
   expect(await doubtsWith('100s')).toContain('SHORT')
 })
 
 it.each([
   // M/M/1 gives 4.95 s, and M/M/1/501 4.90 s.
-  ['calls at 99 %', rpc({ callRate: 20, executionTime: 'exponential(49.5ms)' }), ['meanLatency < 4s']],
+  ['calls at 99 %', rpc({ arrivalRate: 20, executionTime: 'exponential(49.5ms)' }), ['meanLatency < 4s']],
   [
     'a long queue at 98 %',
     pool({ arrivalRate: 10, threads: 1, cpu: 'exponential(98ms)', queueLimit: 500 }, { warmUp: 200, horizon: 5200 }),
-    ['meanResponse < 4s'],
+    ['meanLatency < 4s'],
   ],
   // At a load of 1.02, at least 1 - 1 / 1.02 = 1.96 % are rejected.
   [
@@ -194,8 +194,8 @@ it.each([
   // Time-outs cancel no work, so that under overload nothing succeeds in the end.
   [
     'calls at 110 % before their first time-out',
-    rpc({ callRate: 10, executionTime: 'exponential(110ms)', timeout: 100 }),
-    ['goodput > 8/s', 'success > 50%'],
+    rpc({ arrivalRate: 10, executionTime: 'exponential(110ms)', timeout: 100 }),
+    ['throughput > 8/s', 'success > 50%'],
   ],
   [
     'a node at 101 %',
@@ -216,10 +216,10 @@ it.each([
   [
     'retries after 30 s',
     rpc(
-      { semantics: 'at-least-once', callRate: 10, requestLoss: 0.3, attempts: 3, timeout: 30 },
+      { semantics: 'at-least-once', arrivalRate: 10, requestLoss: 0.3, attempts: 3, timeout: 30 },
       { warmUp: 5, horizon: 100 },
     ),
-    ['goodput < 9.4/s'],
+    ['throughput < 9.4/s'],
   ],
   // Half need 53 s and half 800 s.
   [
@@ -258,9 +258,9 @@ it.each([
 
 it('a long queue at 98 % gets the length that it needs', async () => {
   const { row, doubts } = await ask(pool({ arrivalRate: 10, threads: 1, cpu: 'exponential(98ms)', queueLimit: 500 }))
-  const { low, high } = row('meanResponse')
+  const { low, high } = row('meanLatency')
   // M/M/1: 0.098 / (1 - 0.98) = 4.9 s. The limit is too high to matter.
-  expect([doubts('meanResponse'), low < 4.9 && high > 4.9]).toEqual([[], true])
+  expect([doubts('meanLatency'), low < 4.9 && high > 4.9]).toEqual([[], true])
 })
 
 it('a default run covers the cycle of closed-loop clients', async () => {
@@ -268,7 +268,7 @@ it('a default run covers the cycle of closed-loop clients', async () => {
     server({ clients: 200, think: 'exponential(100s)', poolSize: 2, cores: 2, cpu: 'lognormal(1.3s, 2)' }),
   )
   // The bottleneck bound: 200 x 0.65 s - 100 s.
-  expect(row('meanResponse').high).toBeGreaterThan(30)
+  expect(row('meanLatency').high).toBeGreaterThan(30)
 })
 
 it.each([
@@ -280,7 +280,7 @@ it.each([
   [
     'a server without a queue',
     server({ arrivalRate: 10, poolSize: 1, cpu: 'exponential(90ms)', backlog: 0 }, { warmUp: 100, horizon: 1100 }),
-    'meanResponse',
+    'meanLatency',
   ],
 ])('%s raises no flag', async (_, study, metric) => {
   const { doubts, advice } = await ask(study)
@@ -312,10 +312,10 @@ it('a high priority is not flagged for the backlog that it overtakes', async () 
 })
 
 it('closed-loop clients with a long time-out are measured at every phase', async () => {
-  const { row } = await ask(rpc({ load: 'serial', clients: 4, requestLoss: 0.1, timeout: 60 }, { replications: 100 }))
+  const { row } = await ask(rpc({ load: 'closed', clients: 4, requestLoss: 0.1, timeout: 60 }, { replications: 100 }))
   // A call and its think time take 0.111 s, and every tenth 60 s.
-  const goodput = (4 * 0.9) / 6.11
-  expect([row('goodput').low < goodput, row('goodput').high > goodput]).toEqual([true, true])
+  const throughput = (4 * 0.9) / 6.11
+  expect([row('throughput').low < throughput, row('throughput').high > throughput]).toEqual([true, true])
 })
 
 describe('advice', () => {
@@ -334,7 +334,7 @@ describe('advice', () => {
 
 it.each([
   ['ask.success', protocol({ askRate: 200 }, { warmUp: 2, horizon: 12 }, { latency: '20ms', loss: 0.01, timeout: 10 })],
-  ['success', rpc({ callRate: 200, requestLoss: 0.01, replyLoss: 0.01, timeout: 10 }, { warmUp: 2, horizon: 12 })],
+  ['success', rpc({ arrivalRate: 200, requestLoss: 0.01, replyLoss: 0.01, timeout: 10 }, { warmUp: 2, horizon: 12 })],
 ])('%s counts the calls that wait for a long time-out', async (metric, study) => {
   const { row, check } = await ask(study)
   // Three standard errors of 20,000 calls.
@@ -346,12 +346,12 @@ it.each([
   [
     '32 of 40 clients are never served',
     server({ clients: 40, requestsPerConnection: 'unlimited' }, { warmUp: 10, horizon: 60 }),
-    ['p99Response < 50ms'],
+    ['p99Latency < 50ms'],
   ],
   [
     '1 of 11 clients is never served',
     server({ clients: 11, poolSize: 10, think: 0, blocking: '300ms', requestsPerConnection: 'unlimited' }),
-    ['meanResponse < 320ms'],
+    ['meanLatency < 320ms'],
   ],
   [
     'a partition begins 7 s before the horizon',
@@ -363,7 +363,7 @@ it.each([
   ],
   [
     'an outage spans the horizon',
-    rpc({ semantics: 'exactly-once', callRate: 10, timeout: 5, outageStart: 210, outageLength: 60 }),
+    rpc({ semantics: 'exactly-once', arrivalRate: 10, timeout: 5, outageStart: 210, outageLength: 60 }),
     ['success < 97%'],
   ],
   [
@@ -406,7 +406,7 @@ it('a crowd in which all abort has no makespan', async () => {
 })
 
 it.each([
-  ['chord', { churnRate: 0.4, keys: 0, lookupRate: 10, lookups: 100 }, 1000],
+  ['chord', { churnRate: 0.4, keys: 0, arrivalRate: 10, lookups: 100 }, 1000],
   ['kademlia', { protocol: 'running', nodes: 128, bucketSize: 4, lookups: 20 }, 20_000],
   ['pastry', { protocol: 'running', nodes: 128, lookups: 20 }, 10_000],
 ])('the default run of %s under churn lets the tables age, and a short one is flagged', async (name, fix, aged) => {
@@ -423,7 +423,7 @@ it('a class of leechers that some runs lack has no lower bound', async () => {
 })
 
 it('bursts of abandoned calls raise no flag in an ample run', async () => {
-  const clients = { load: 'serial', clients: 40, thinkTime: 'exponential(2s)', timeout: 0.15 }
+  const clients = { load: 'closed', clients: 40, think: 'exponential(2s)', timeout: 0.15 }
   const { doubts } = await ask(rpc({ ...clients, executionTime: 'lognormal(45ms, 4)' }, { warmUp: 50, horizon: 550 }))
-  expect(['success', 'goodput', 'meanLatency'].flatMap(doubts)).toEqual([])
+  expect(['success', 'throughput', 'meanLatency'].flatMap(doubts)).toEqual([])
 })

@@ -18,7 +18,7 @@ const calls = (fix: object, more: object = {}) =>
     title: 'Calls',
     fix: { servers: 1, executionTime: 'exponential(10ms)', timeout: '100ms', requestLoss: 0, replyLoss: 0, ...fix },
     run: { warmUp: 5, horizon: 25, replications: 3 },
-    measure: ['goodput', 'meanLatency'],
+    measure: ['throughput', 'meanLatency'],
     ...more,
   })
 
@@ -35,12 +35,15 @@ const system = (rate: number | string, retry: object = {}, web: object = {}) =>
   })
 
 describe('a collapse', () => {
-  it('is overloaded, keeps its goodput and its verdicts, and gets no advice to run longer', async () => {
-    const results = await calls({ callRate: 99 })
+  it('is overloaded, keeps its throughput and its verdicts, and gets no advice to run longer', async () => {
+    const results = await calls({ arrivalRate: 99 })
     const { description, runs, summary } = results
-    expect(summary.find(({ metric }) => metric === 'goodput')).toMatchObject({ estimate: 0, flags: ['OVERLOADED=3'] })
+    expect(summary.find(({ metric }) => metric === 'throughput')).toMatchObject({
+      estimate: 0,
+      flags: ['OVERLOADED=3'],
+    })
     expect([stateOf(results), adviceOf(results)]).toEqual(['overloaded', undefined])
-    const claim = { claim: 'low', expect: 'goodput < 5/s' }
+    const claim = { claim: 'low', expect: 'throughput < 5/s' }
     expect(checkClaims(description, runs, [claim], '', readClaim, summary)[0]!.verdict).toBe('PASS')
   })
 
@@ -53,32 +56,32 @@ describe('a collapse', () => {
   })
 
   it('is recognised if an outage sets it off, but not if the server recovers', async () => {
-    const outage = { callRate: 40, timeout: '200ms', outageStart: 12, outageLength: 3 }
+    const outage = { arrivalRate: 40, timeout: '200ms', outageStart: 12, outageLength: 3 }
     expect(stateOf(await calls({ ...outage, attempts: 4 }))).toBe('overloaded')
     expect(stateOf(await calls({ ...outage, attempts: 1 }))).toBe('measured')
   })
 
   it('is not seen in a backlog that still drains after a load spike', async () => {
     // After the spike, two attempts offer 80/s and three 120/s.
-    const spike = { callRate: 'steps(40/s, 200/s at 6s, 40/s at 9s)', backoff: 'none' }
+    const spike = { arrivalRate: 'steps(40/s, 200/s at 6s, 40/s at 9s)', backoff: 'none' }
     expect(stateOf(await calls({ ...spike, attempts: 2 }))).toBe('rough')
     expect(stateOf(await calls({ ...spike, attempts: 3 }))).toBe('overloaded')
-    expect(stateOf(await system(spike.callRate, { attempts: 2 }))).not.toBe('overloaded')
+    expect(stateOf(await system(spike.arrivalRate, { attempts: 2 }))).not.toBe('overloaded')
   })
 
   it('is not seen in a long queue that is stable', async () => {
-    expect(stateOf(await calls({ callRate: 97, attempts: 1 }))).toBe('rough')
+    expect(stateOf(await calls({ arrivalRate: 97, attempts: 1 }))).toBe('rough')
   })
 
   it('is a risk if all attempts together exceed the capacity', async () => {
-    expect([...risksOf(await calls({ callRate: 30 }))]).toEqual([expect.stringContaining('can collapse')])
+    expect([...risksOf(await calls({ arrivalRate: 30 }))]).toEqual([expect.stringContaining('can collapse')])
     expect([...risksOf(await system(30))]).toEqual([expect.stringContaining('web can collapse')])
   })
 
   it('is no risk at a lower load, within a budget, or if late work is cancelled', async () => {
     const safe = [
-      await calls({ callRate: 20 }),
-      await calls({ callRate: 30, retryBudget: 0.1 }),
+      await calls({ arrivalRate: 20 }),
+      await calls({ arrivalRate: 30, retryBudget: 0.1 }),
       await system(20),
       await system(30, { budget: 0.1 }),
       await system(30, { cancels: 'queued' }),
@@ -110,7 +113,7 @@ describe('a study without a length', () => {
   })
 
   it('gets the length that its model asks for', async () => {
-    const results = await calls({ callRate: 45, retryBudget: 0 }, { run: { replications: 3 } })
+    const results = await calls({ arrivalRate: 45, retryBudget: 0 }, { run: { replications: 3 } })
     expect(stateOf(results)).toBe('measured')
     expect(results.runs[0]!.warmUp).toBeGreaterThan(220)
   })
@@ -136,7 +139,7 @@ describe('the advice to a study with a length', () => {
   })
 
   it('names none if only longer runs would show what other points need', async () => {
-    const more = { vary: { callRate: [40, 60] }, run: { warmUp: 10, horizon: 60, replications: 5 } }
+    const more = { vary: { arrivalRate: [40, 60] }, run: { warmUp: 10, horizon: 60, replications: 5 } }
     expect(adviceOf(await calls({ retryBudget: 0 }, more))).toMatch(/long run\. Remove the horizon[^.]*\.$/)
   })
 })

@@ -81,11 +81,11 @@ it('counts the requests that fail after the window', async () => {
 })
 
 it.each([
-  ['threads/thread-pool', { load: 'open', arrivalRate: 100, threads: 1, blocking: 0, cpu: '20ms' }, 'meanResponse', 10],
-  ['servers/organisation', { arrivalRate: 100, cores: 1, cpu: '20ms', backlog: 'unlimited' }, 'meanResponse', 10],
+  ['threads/thread-pool', { load: 'open', arrivalRate: 100, threads: 1, blocking: 0, cpu: '20ms' }, 'meanLatency', 10],
+  ['servers/organisation', { arrivalRate: 100, cores: 1, cpu: '20ms', backlog: 'unlimited' }, 'meanLatency', 10],
   [
     'rpc/retries',
-    { callRate: 100, servers: 1, executionTime: '20ms', timeout: 30, requestLoss: 0, replyLoss: 0 },
+    { arrivalRate: 100, servers: 1, executionTime: '20ms', timeout: 30, requestLoss: 0, replyLoss: 0 },
     'meanLatency',
     10,
   ],

@@ -7,10 +7,6 @@ import { admission, definePolicy, neighbours, nextHop, timeout } from '../../mod
 import { fingerChoice } from '../../models/framework/policies/index.ts'
 import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { type StudyObject, sweep } from './index.ts'
-import { commonNames } from '../../analysis/synonyms.ts'
-import chord from '../../models/p2p/chord/model.ts'
-import rpc from '../../models/rpc/retries/model.ts'
-import pool from '../../models/threads/thread-pool/model.ts'
 
 const swept = (study: object) => sweep(study as StudyObject)
 const once = (horizon: number) => ({ warmUp: 0, horizon, replications: 1 })
@@ -168,28 +164,9 @@ describe('the common names', () => {
       expect(results.estimate('meanLatency', { variant, arrivalRate: 50 }).estimate).toBeCloseTo(0.015, 3)
   })
 
-  it('give the results of the released ones', async () => {
-    const common = { arrivalRate: 40 }
-    const released = { callRate: 40 }
-    const runWith = (fix: object) => responsesOf({ model: 'rpc/retries', fix, run: once(2) })
-    expect(await runWith(common)).toEqual(await runWith(released))
-    await expect(runWith({ ...common, callRate: 50 })).rejects.toThrow(/arrivalRate and callRate .* 40\/s and 50\/s/)
-  })
-
-  it('find what results have under the released ones', async () => {
-    const results = await swept({ model: 'rpc/retries', vary: { callRate: [10, 20] }, run: once(2) })
-    expect(results.estimate('success', { arrivalRate: 10 })).toBe(results.estimate('success', { callRate: 10 }))
-    for (const model of [pool, rpc, chord]) expect(commonNames).toMatchObject(model.commonNames!)
-  })
-
-  it('leave a number named think to the study', async () => {
-    const study = { fix: { load: 'closed' }, vary: { think: [1] }, derive: { clients: '3 * think' }, run: once(1) }
-    expect((await swept({ model: 'rpc/retries', ...study })).runs[0]!.parameters).toMatchObject({ clients: 3 })
-  })
-
   it('add no column to a study that names no metrics', async () => {
     const [header] = (await swept({ model: 'threads/thread-pool', run: once(1) })).csv('runs').split('\n')
-    expect(header).toMatch(/,throughput,meanResponse,p99Response,meanThreadWait,.*,knee,events,/)
+    expect(header).toMatch(/,throughput,meanLatency,p99Latency,meanThreadWait,.*,knee,events,/)
   })
 })
 
@@ -214,10 +191,10 @@ it('compares a limit of 0 as unlimited, except with a written 0', async () => {
   expect(await kept('attempts > 0')).toEqual([1, 2])
 })
 
-it('refuses a goodput that means two things', async () => {
+it('gives goodput one meaning in all variants', async () => {
   const variants = { pool: { model: 'threads/thread-pool' }, rpc: { model: 'rpc/retries' } }
-  const study = { title: 'SLO', variants, fix: { slo: '10ms' }, measure: ['goodput'], run: once(1) }
-  await expect(swept(study)).rejects.toThrow('sloGoodput')
+  const study = { title: 'SLO', variants, fix: { slo: '1us' }, measure: ['goodput'], run: once(1) }
+  expect((await swept(study)).runs.map(({ responses }) => responses['goodput'])).toEqual([0, 0])
 })
 
 it('flags a pattern that ends in overload, and not classes whose misses are short', async () => {

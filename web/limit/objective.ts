@@ -153,8 +153,8 @@ function ofSystem(study: Study): Condition[] {
   ]
 }
 
-const latencies = ['p99TimeInSystem', 'p99Response', 'p99Time', 'p99Latency', 'p99Call']
-const meanLatencies = ['meanTimeInSystem', 'meanResponse', 'responseTime', 'latency', 'meanWait']
+const latencies = ['p99TimeInSystem', 'p99Latency', 'p99Time', 'p99Response', 'p99Call']
+const meanLatencies = ['meanTimeInSystem', 'meanLatency', 'meanResponse', 'responseTime', 'latency', 'meanWait']
 const serviceTimes = /^(\w+\.work|work|service|\w+Service|serviceTime|task|taskTime|leafTime|processing|cpu|blocking)$/
 
 /** Applies only to a model that declares its service times and its latency under the usual names. */

@@ -280,7 +280,7 @@ export function rpc(random: RandomStream, watch: Watch): Promise<Breaches> {
   const reply = randomSize(random)
   const hedges = random.bernoulli(0.3)
   const semantics = hedges ? 'at-least-once' : random.pick(['maybe', 'at-least-once', 'at-most-once', 'exactly-once'])
-  const load = { load: 'serial', clients: 4, thinkTime: 'exponential(50ms)' }
+  const load = { load: 'closed', clients: 4, think: 'exponential(50ms)' }
   const call = { semantics, timeout: 0.3, requestSize: request, replySize: reply }
   return bundled(random, watch, {
     model: 'rpc/retries',

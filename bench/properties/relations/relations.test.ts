@@ -24,7 +24,7 @@ describe('the check finds', async () => {
     [
       'theory',
       'a closed form of what is never measured',
-      { ...withChange(() => ({ clients: 0, arrivalRate: 1e-9 })), theory: { meanResponse: () => 1 } },
+      { ...withChange(() => ({ clients: 0, arrivalRate: 1e-9 })), theory: { meanLatency: () => 1 } },
       1,
     ],
     ['no effect', 'a warning that is wrong', { ...pool, dependsOn: { blocking: { cores: 7 } } }, 30],

@@ -137,7 +137,7 @@ const rpc: Subject = {
   base: {
     servers: 2,
     executionTime: 'exponential(8ms)',
-    thinkTime: 'exponential(50ms)',
+    think: 'exponential(50ms)',
     clients: 5,
     requestLoss: 0.1,
     replyLoss: 0.1,
@@ -149,7 +149,7 @@ const rpc: Subject = {
   },
   values: {
     calls: [0, 100],
-    callRate: loads(100, 1.5),
+    arrivalRate: loads(100, 1.5),
     clients: [5, 10, population],
     ...classes('executionTime'),
     replicas: [1, 2, 3],
@@ -161,7 +161,7 @@ const rpc: Subject = {
     backoffCap: [0, '20ms'],
     delaySpread: ['0s', 'exponential(5ms)'],
     bandwidth: ['1Mbps', '10Mbps', 0],
-    queueLimit: [0, 1],
+    linkQueue: [0, 1],
     outageStart: [0, '400ms'],
     outageLength: [0, '300ms'],
     outageServers: [0, 1],
@@ -181,7 +181,7 @@ const rpc: Subject = {
   ample: ({ values }) => ({ warmUp: values['calls'] > 0 ? 0 : 3, horizon: 20 }),
   latencies(p) {
     const losses = { requestLoss: 0.1, replyLoss: 0.1, ackLoss: 0.1 }
-    const lineValues = { latency: '5ms', delaySpread: '0s', bandwidth: 0, queueLimit: 0, ...losses }
+    const lineValues = { latency: '5ms', delaySpread: '0s', bandwidth: 0, linkQueue: 0, ...losses }
     if (p['hedgeAfter'] !== 'unlimited' && p['hedgeCancel'])
       return 'on a network, a cancellation is a message that can be lost'
     return { own: lineValues, network: { 'network.latency': '5ms', 'network.loss': 0.1 } }
@@ -205,7 +205,7 @@ const chord: Subject = {
     keys: 240,
     successors: 3,
     lookups: 150,
-    lookupRate: 1,
+    arrivalRate: 1,
     lookupInterval: '16s',
     stabilisePeriod: 'uniform(5s, 15s)',
     lifetime: 'exponential(120s)',
@@ -217,7 +217,7 @@ const chord: Subject = {
   },
   values: {
     nodes: [24, 1, 2, 32],
-    lookupRate: loads(1, 120),
+    arrivalRate: loads(1, 120),
     virtualNodes: [1, 2],
     replicas: [1, 2],
     successors: [3, 1, 8],

@@ -73,7 +73,7 @@ it.each(
   async ({ family, think, cv }) => {
     const fix = { clients: 100, think: `${family}(${think}, ${cv})` }
     const results = await sweep({ model: 'threads/thread-pool', fix })
-    expectOrDoubt(results, 'throughput', 100 / (think + results.estimate('meanResponse').estimate), /long tail/)
+    expectOrDoubt(results, 'throughput', 100 / (think + results.estimate('meanLatency').estimate), /long tail/)
   },
 )
 
@@ -81,7 +81,7 @@ it.each(
   settings('tokens', 8, (random) => ({
     errorShare: pick(random, [0.12, 0.15, 0.3]),
     maxTokens: pick(random, [10, 200, 1000]),
-    callRate: pick(random, [2, 10, 50]),
+    arrivalRate: pick(random, [2, 10, 50]),
   })),
 )('ends retries for good where errors take more tokens than successes return: %j', async (fix) => {
   const results = await sweep({ model: 'rpc/retries', fix: { like: 'grpc', tokenRatio: 0.1, ...fix } })

@@ -55,7 +55,7 @@ function staticRing(random: Random): P2pQuestion {
   const network = overlay !== PASTRY && random() < 0.5 && { network: { latency: 0.05 } }
   const lookups = AMPLE.p99.successes
   // Chord starts its lookups within 10 s. The others make one at a time.
-  const rate = overlay === CHORD && { lookupRate: lookups / 10 }
+  const rate = overlay === CHORD && { arrivalRate: lookups / 10 }
   const fix = { ...overlay.fix, nodes, failedFraction, timeout, lookups, ...rate }
   const ring = { model: overlay.model, fix, ...network }
   const cut = pick(random, [undefined, undefined, { horizon: 3 }, { warmUp: 5 }, { warmUp: 2, horizon: 10 }])
@@ -70,7 +70,7 @@ function staticRing(random: Random): P2pQuestion {
 /** The size of this ring is a random walk, which would stray too far in an ample run. */
 function chordUnderChurn(random: Random): P2pQuestion {
   const churnRate = pick(random, [0.02, 0.05])
-  const fix = { ...CHORD.fix, nodes: 128, churnRate, lookupRate: 10, lookups: ENDLESS_LOOKUPS }
+  const fix = { ...CHORD.fix, nodes: 128, churnRate, arrivalRate: 10, lookups: ENDLESS_LOOKUPS }
   const ring = { model: CHORD.model, fix }
   // A node refreshes one of its seven fingers every 30 s.
   const relaxation = 7 * 30

@@ -24,7 +24,7 @@ export interface Queue {
   readonly load: number
   /** Number of closed-loop clients; 0 for Poisson arrivals. */
   readonly clients: number
-  readonly thinkTime: number
+  readonly think: number
   readonly queueLimit: number
   /** Latency and loss apply in each direction. */
   readonly latency: number
@@ -58,17 +58,17 @@ export function randomQueue(random: Random): Queue {
   const rate = pick(random, [2, 10, 20])
   const load = pick(random, LOADS)
   const clients = random() < 0.3 ? pick(random, [10, 10, 40, 200]) : 0
-  const thinkTime = clients / rate
+  const think = clients / rate
   const queueLimit = random() < 0.3 ? pick(random, [0, 5, 50, 500]) : Infinity
   const loss = random() < 0.15 ? pick(random, [0.01, 0.1]) : 0
   const meanWork = rounded((load * servers) / rate / (1 - loss))
   const latency = random() < 0.3 ? rounded(meanWork * pick(random, [0.1, 2])) : 0
   const hasTimeout = loss > 0 || random() < 0.15
   const timeout = hasTimeout ? rounded(2 * latency + meanWork * pick(random, [3.3, 20.3, 100.3])) : Infinity
-  const loadOfTimeouts = (load * thinkTime) / (thinkTime + timeout)
+  const loadOfTimeouts = (load * think) / (think + timeout)
   if (queueLimit === Infinity && loadOfTimeouts > METASTABLE_LOAD) return randomQueue(random)
 
-  const queue = { servers, meanWork, cv, rate, load, clients, thinkTime, queueLimit, latency, loss, timeout }
+  const queue = { servers, meanWork, cv, rate, load, clients, think, queueLimit, latency, loss, timeout }
   const requests = pick(random, [undefined, undefined, 200, 1000, 10_000, 10_000])
   if (requests === undefined) return queue
   const warmUp = requests / rate / 10

@@ -34,14 +34,14 @@ it('flags a slow queue whose course turns back in all runs by chance', async () 
 
 describe('the reference simulation', () => {
   const link = { latency: 0, loss: 0, timeout: Infinity }
-  const mm1 = { servers: 1, meanWork: 1, cv: 1, rate: 0.5, load: 0.5, clients: 0, thinkTime: 0, queueLimit: Infinity }
+  const mm1 = { servers: 1, meanWork: 1, cv: 1, rate: 0.5, load: 0.5, clients: 0, think: 0, queueLimit: Infinity }
 
   it.each([
     ['Erlang C', { servers: 2, rate: 1 }, { mean: 4 / 3, throughput: 1 }],
     ['Pollaczek-Khinchine', { cv: 0.5 }, { mean: 1.625 }],
     // 0 to 3 requests are present with probabilities 8, 4, 2 and 1 in 15.
     ['M/M/1/K', { queueLimit: 2 }, { mean: 11 / 7, success: 14 / 15 }],
-    ['a single client', { clients: 1, thinkTime: 2 }, { p99: Math.log(100), throughput: 1 / 3 }],
+    ['a single client', { clients: 1, think: 2 }, { p99: Math.log(100), throughput: 1 / 3 }],
   ])('agrees with the formula for %s', (_, setting, values) => {
     const truths = simulatedTruth({ ...mm1, ...link, ...setting }, seedrandom.alea(SEED))
     // 1 % is at least three standard errors in a million requests.

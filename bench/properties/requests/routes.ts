@@ -21,7 +21,7 @@ export const queueRoutes = { queueing, pool, organisation, rpc, system, protocol
 
 /** The default runs of `queueing/*` are 25 to 45 times as long as the others. */
 const QUEUEING_STRETCH = 20
-const SERVER_METRICS = { mean: 'meanResponse', p99: 'p99Response', throughput: 'throughput', success: 'rejection' }
+const SERVER_METRICS = { mean: 'meanLatency', p99: 'p99Latency', throughput: 'throughput', success: 'rejection' }
 const USER_MODEL = {
   title: 'A queue',
   source: 'our own',
@@ -30,7 +30,7 @@ const USER_MODEL = {
 }
 
 const limit = (value: number) => (value === Infinity ? 'unlimited' : value)
-const thinkOf = (queue: Queue) => `exponential(${queue.thinkTime}s)`
+const thinkOf = (queue: Queue) => `exponential(${queue.think}s)`
 const clientMetrics = (prefix = '') => ({
   mean: `${prefix}meanLatency`,
   p99: `${prefix}p99Latency`,
@@ -121,7 +121,7 @@ function rpc(queue: Queue, transport: Transport): Statement | undefined {
   const network = transport === 'tcp' && { network: { latency, transport } }
   const fix = { ...load, ...call, ...link, servers, ...workUnder('executionTime', queue) }
   const study = { model: 'rpc/retries', fix, ...network }
-  return { study, metrics: { ...clientMetrics(), throughput: 'goodput' } }
+  return { study, metrics: clientMetrics() }
 }
 
 function system(queue: Queue): Statement {
@@ -171,7 +171,7 @@ function protocol(queue: Queue, transport: Transport): Statement {
         }
         *#closedLoop() {
           for (;;) {
-            yield* sim.delay(exponential(random, queue.thinkTime))
+            yield* sim.delay(exponential(random, queue.think))
             try {
               yield* this.operation('ask', this.#ask())
             } catch (error) {
@@ -230,7 +230,7 @@ function processes(queue: Queue): Statement {
       }
       function* closedLoop() {
         for (;;) {
-          yield* sim.delay(exponential(random, queue.thinkTime))
+          yield* sim.delay(exponential(random, queue.think))
           yield* ask()
         }
       }

@@ -56,7 +56,7 @@ export function relaxationTime(queue: Queue): number {
   const { servers, meanWork, cv, load, queueLimit } = queue
   if (isOverloaded(queue)) return Infinity
   const ofOneRequest = Math.max(meanWork * (1 + cv * cv), 2 * queue.latency, queue.loss > 0 ? queue.timeout : 0)
-  if (queue.clients > 0) return Math.max(ofOneRequest, queue.thinkTime * Math.max(1, load))
+  if (queue.clients > 0) return Math.max(ofOneRequest, queue.think * Math.max(1, load))
   // The spectral gap of M/M/1/K, in units of the service rate.
   const spectralGap = 1 + load - 2 * Math.sqrt(load) * Math.cos(Math.PI / (queueLimit + servers + 1))
   // The index of dispersion of the arrivals.
@@ -93,12 +93,12 @@ export function simulatedTruth(queue: Queue, random: Random): QueueTruth {
 
 /** One more batch comes first, as the warm-up. */
 function simulateBatches(queue: Queue, random: Random, period: number): Batch[] {
-  const { clients, thinkTime, timeout } = queue
+  const { clients, think, timeout } = queue
   const batches = Array.from({ length: 1 + BATCHES }, () => new Batch())
   const serve = fifoStation(queue, random)
   const isLost = () => random() < queue.loss
   const nextRequests = new Heap<number>()
-  for (let i = 0; i < clients; i++) nextRequests.push(exponential(random, thinkTime))
+  for (let i = 0; i < clients; i++) nextRequests.push(exponential(random, think))
   const arrivalAfter = arrivalsOf(queue, random)
   let now = 0
   for (;;) {
@@ -107,7 +107,7 @@ function simulateBatches(queue: Queue, random: Random, period: number): Batch[] 
     if (batch === undefined) return batches.slice(1)
     const timeAtServer = isLost() ? Infinity : serve(now)
     const latency = isLost() ? Infinity : 2 * queue.latency + (timeAtServer ?? 0)
-    if (clients > 0) nextRequests.replace(now + Math.min(latency, timeout) + exponential(random, thinkTime))
+    if (clients > 0) nextRequests.replace(now + Math.min(latency, timeout) + exponential(random, think))
     batch.requests++
     if (timeAtServer === undefined || latency >= timeout) continue
     batch.successes++

@@ -47,7 +47,7 @@ public class Pools {
         answered.incrementAndGet();
       });
     }
-    System.out.println("{\"id\":" + run.get("id") + ",\"meanResponse\":" + latency.sum() / answered.get() + ",\"liveThreads\":" + sizes.getAverage() + "}");
+    System.out.println("{\"id\":" + run.get("id") + ",\"meanLatency\":" + latency.sum() / answered.get() + ",\"liveThreads\":" + sizes.getAverage() + "}");
   }
 
   public static void main(String[] args) throws Exception {

@@ -76,8 +76,8 @@ public class Sockets {
     var times = outcomes.stream().filter(time -> !time.isNaN()).sorted().toList();
     boolean givesUp = connectTimeout > 0 || clients > 0;
     System.out.println("{\"id\":" + run.get("id") + (givesUp ? ",\"rejection\":" + (1 - 1.0 * times.size() / outcomes.size()) : "")
-        + ",\"meanResponse\":" + times.stream().mapToDouble(time -> time).average().orElseThrow()
-        + ",\"p99Response\":" + times.get((int) (0.99 * times.size())) + "}");
+        + ",\"meanLatency\":" + times.stream().mapToDouble(time -> time).average().orElseThrow()
+        + ",\"p99Latency\":" + times.get((int) (0.99 * times.size())) + "}");
     return null;
   }
 

@@ -7,7 +7,7 @@ export default defineModel({
   title: 'Calls between two hosts',
   source: 'RFC 9293',
   parameters: {
-    callRate: rate('50/s', 'Poisson rate of calls.'),
+    arrivalRate: rate('50/s', 'Poisson rate of calls.'),
     requestSize: bytes(100, 'Size of each request.'),
   },
   network: { roles: { client: 1, server: 1 }, defaults: { timeout: 'unlimited' } },
@@ -20,7 +20,7 @@ export default defineModel({
 
     class Client extends Node {
       override start() {
-        this.arrivals(p.callRate, () => this.operation('call', this.call(server!, 'echo')))
+        this.arrivals(p.arrivalRate, () => this.operation('call', this.call(server!, 'echo')))
       }
     }
 

@@ -17,7 +17,7 @@ async def measure(run):
             writer.close()
 
     async def call():
-        async for _ in poisson(run['callRate'], start + run['horizon'], run['seed']):
+        async for _ in poisson(run['arrivalRate'], start + run['horizon'], run['seed']):
             writer.write(struct.pack('d', now()).ljust(request_bytes, b'.'))
         writer.write_eof()
 

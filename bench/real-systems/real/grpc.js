@@ -19,7 +19,7 @@ function settingOf(run) {
       backoffMultiplier: 2,
     }
     const retryPolicy = { maxAttempts: run.attempts ?? 4, ...backoff, retryableStatusCodes: ['UNAVAILABLE'] }
-    return { rate: run.callRate, errors: run.errorShare, servers: 1, work: () => 100, policy: { retryPolicy } }
+    return { rate: run.arrivalRate, errors: run.errorShare, servers: 1, work: () => 100, policy: { retryPolicy } }
   }
   const hedgingPolicy = {
     maxAttempts: run['hedge.more'] + 1,
@@ -82,7 +82,7 @@ async function makeCalls(run, addresses, seen, onConnected = () => {}) {
   const start = performance.now()
   const now = () => (performance.now() - start) / 1000
   async function closedLoop() {
-    const think = () => sleep(exponential(1000 * Number(/[\d.]+/.exec(run.thinkTime))))
+    const think = () => sleep(exponential(1000 * Number(/[\d.]+/.exec(run.think))))
     for (await think(); now() < run.horizon; await think()) await ask(now() < run.warmUp ? 0 : 1)
   }
   const asked = Array.from({ length: run.clients ?? 0 }, closedLoop)
@@ -107,7 +107,7 @@ async function load(run) {
   const success = seen.successes / seen.calls
   const metrics = run.faults
     ? { 'web.calls': transmissions * rate, 'clients.success': success }
-    : { transmissions, success, ...(run.clients && { goodput: seen.successes / (run.horizon - run.warmUp) }) }
+    : { transmissions, success, ...(run.clients && { throughput: seen.successes / (run.horizon - run.warmUp) }) }
   console.log(JSON.stringify({ id: run.id, ...metrics }))
 }
 

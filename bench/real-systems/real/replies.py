@@ -75,8 +75,8 @@ async def measure(run: dict) -> tuple[Lab, dict[str, float]]:
                 tasks.create_task(connect())
     server.kill()
     # The closed-loop clients make too few requests for a p99.
-    tail = {'p99Response': sorted(times)[math.ceil(0.99 * len(times)) - 1]} if 'arrivalRate' in run else {}
-    return lab, {'meanResponse': statistics.mean(times), **tail}
+    tail = {'p99Latency': sorted(times)[math.ceil(0.99 * len(times)) - 1]} if 'arrivalRate' in run else {}
+    return lab, {'meanLatency': statistics.mean(times), **tail}
 
 
 drive('Linux ' + '.'.join(platform.release().split('.')[:2]), measure)

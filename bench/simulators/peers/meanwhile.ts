@@ -227,7 +227,13 @@ function chord(nodes: number, lookups: number): Measured {
 
 /** The same lookups in `protocols/chord`. As in SimGrid's program, they use only fingers, and no table is refreshed. */
 function chordProtocol(nodes: number, lookups: number): Measured {
-  const parameters = { nodes, successors: 1, lookupRate: 1000 / nodes, stabilisePeriod: '1000h', fingerPeriod: '1000h' }
+  const parameters = {
+    nodes,
+    successors: 1,
+    arrivalRate: 1000 / nodes,
+    stabilisePeriod: '1000h',
+    fingerPeriod: '1000h',
+  }
   const horizon = lookups / 1000
   const elapsed = stopwatch()
   const { responses } = models!.simulate(chordAsNodes!, { parameters, seed: 'peers', warmUp: 0, horizon })

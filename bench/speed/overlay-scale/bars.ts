@@ -74,7 +74,7 @@ export const bars: readonly Bar[] = [
     name: 'chord/stable',
     work: 'Chord, 1 000 000 nodes in a stable ring, 1 000 000 lookups over a latency model',
     model: 'p2p/chord',
-    parameters: { nodes: 1_000_000, lookups: 1_000_000, lookupRate: 100_000 },
+    parameters: { nodes: 1_000_000, lookups: 1_000_000, arrivalRate: 100_000 },
     horizon: null,
     seconds: 60,
     bytes: 2 * gibibyte,

@@ -63,7 +63,7 @@ const latency = '50ms'
 
 /** The overlays, by what their nodes do. */
 export const growthCases: readonly GrowthCase[] = [
-  lookups('chord', 'messages', 200_000, (nodes) => ({ latency, lookupRate: 20_000, keys: nodes })),
+  lookups('chord', 'messages', 200_000, (nodes) => ({ latency, arrivalRate: 20_000, keys: nodes })),
   lookups('kademlia', 'messages', 20_000, () => ({ latency })),
   lookups('pastry', 'hops', 200_000, () => ({ latency })),
   lookups('can', 'hops', 20_000, () => ({})),

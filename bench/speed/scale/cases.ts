@@ -136,7 +136,7 @@ const calling: Scene = {
   of: 'clients',
   usual: 200,
   at: ofModel('rpc/retries', (clients) => ({
-    parameters: { load: 'closed', clients, thinkTime: 'exponential(1s)', servers: 'unlimited', bandwidth: 'unlimited' },
+    parameters: { load: 'closed', clients, think: 'exponential(1s)', servers: 'unlimited', bandwidth: 'unlimited' },
     horizon: jobs / clients,
     jobs,
   })),

@@ -218,7 +218,7 @@ const protocols: readonly Target[] = [
     kind: 'limit',
     rounds: 1,
     prepare: () => () => {
-      const { peakBytes, responses } = costOf('protocols/chord', { nodes: 100_000, lookupRate: 1 / 60 }, 60)
+      const { peakBytes, responses } = costOf('protocols/chord', { nodes: 100_000, arrivalRate: 1 / 60 }, 60)
       if (responses.wrongShare !== 0) throw new Error('Lookups are wrong on a ring without faults.')
       return peakBytes / 1e9
     },

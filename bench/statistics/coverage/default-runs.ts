@@ -36,7 +36,7 @@ const kinds = [
   ['tiers', 'clusters/tiers', '', 'clients=100'],
   ['threads', 'servers/organisation', '', 'arrivalRate=400'],
   ['users', 'servers/thin-client', '', 'clients=40'],
-  ['sessions', 'webos/replica-choice', 'choice=random', 'choice=random callRate=380'],
+  ['sessions', 'webos/replica-choice', 'choice=random', 'choice=random arrivalRate=380'],
 ] as const
 
 /**

@@ -42,12 +42,12 @@ function byLindley(
     return { latency: average(latencies), throughput: departures / (horizon - warmUp) }
   })
   const means = windows.map(({ latency }) => latency)
-  const truths = { meanResponse: average(means), throughput: average(windows.map(({ throughput }) => throughput)) }
+  const truths = { meanLatency: average(means), throughput: average(windows.map(({ throughput }) => throughput)) }
   const covered = Array.from({ length: means.length / 10 }, (_, i) => {
     const { mean, halfWidth } = meanInterval(means.slice(10 * i, 10 * i + 10), 0.95)
-    return Number(Math.abs(mean - truths.meanResponse) <= halfWidth)
+    return Number(Math.abs(mean - truths.meanLatency) <= halfWidth)
   })
-  return { truths, references: { meanResponse: average(covered) } }
+  return { truths, references: { meanLatency: average(covered) } }
 }
 
 const pool = (rate: number): string =>

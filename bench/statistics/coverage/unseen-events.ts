@@ -52,7 +52,7 @@ const cases: readonly UnseenCase[] = [
   {
     data: 'open calls of rpc/retries, two attempts over a lossy link',
     study: `model: rpc/retries
-fix: { callRate: 20, attempts: 2, requestLoss: 3.2%, replyLoss: 0 }
+fix: { arrivalRate: 20, attempts: 2, requestLoss: 3.2%, replyLoss: 0 }
 run: { warmUp: 2s, horizon: 42s`,
     metric: 'success',
     trials: 800,
@@ -63,7 +63,7 @@ run: { warmUp: 2s, horizon: 42s`,
     data: 'one serial client, a call in five minutes',
     study: `model: rpc/retries
 network: { latency: 10ms }
-fix: { errorShare: 20%, attempts: 2, load: serial, clients: 1, thinkTime: exponential(5min) }
+fix: { errorShare: 20%, attempts: 2, load: closed, clients: 1, think: exponential(5min) }
 run: { warmUp: 10s, horizon: 6010s`,
     metric: 'success',
     trials: 20,
@@ -99,7 +99,7 @@ run: { warmUp: 0s`,
     data: 'one serial client, whose latency is drawn once and may exceed its time-out',
     study: `model: rpc/retries
 network: { latency: exponential(20ms) }
-fix: { attempts: 1, servers: 0, load: serial, clients: 1, thinkTime: 100ms }
+fix: { attempts: 1, servers: 0, load: closed, clients: 1, think: 100ms }
 run: { warmUp: 2s, horizon: 22s`,
     metric: 'success',
     trials: 140,

@@ -83,7 +83,7 @@ fix: { load: open, arrivalRate: 150/s, cpu: exponential(10ms), blocking: exponen
 vary: { cores: 1..12, threads: 1..32 }
 run: { warmUp: 2s, horizon: 22s }`,
     minimise: '8 * cores + threads',
-    until: 'p99Response <= 200ms',
+    until: 'p99Latency <= 200ms',
   },
   {
     name: 'not monotone: threads overwhelm a database',

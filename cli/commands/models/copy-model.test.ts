@@ -17,7 +17,7 @@ async function copy(from: string, name: string, edits: Record<string, [string | 
 const overloaded = ['load=open', 'threads=1', 'blocking=0', 'cpu=exponential(10ms)', 'arrivalRate=150']
 const window = ['--replications', '3', '--warm-up', '5s', '--horizon', '45s', '--jobs', '1']
 const twiceAsFast: [string, string] = ['cpu.sample(this.cpu)', 'cpu.sample(this.cpu) / 2']
-const estimate = /meanResponse +(1[7-9]|2[0-3])[.\d]* ± /
+const estimate = /meanLatency +(1[7-9]|2[0-3])[.\d]* ± /
 
 describe('a copy of a bundled model', () => {
   it('keeps its theory while only comments and layout change', async () => {

@@ -281,9 +281,7 @@ async function printModel(
     )
   }
   if (mainModels.has(name) || metrics.some(([metric]) => metric!.endsWith('.success')))
-    print(
-      `For overload, slo=100ms measures ${metrics.some(([metric]) => metric === 'goodput') ? 'sloGoodput' : 'goodput'}, and failures=as-slowest counts failures in the percentiles.`,
-    )
+    print(`For overload, slo=100ms measures goodput, and failures=as-slowest counts failures in the percentiles.`)
   if (roles !== undefined) print(`It can run on a network (docs/studies/own-network.md). Roles: ${roles.join(', ')}.`)
   if (facts.networkDefaults !== undefined) print(`Default network: ${facts.networkDefaults.join(', ')}.`)
   print(`Default run: ${run}.`)

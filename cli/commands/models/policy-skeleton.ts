@@ -11,12 +11,12 @@ import type { SkeletonFile } from './skeleton.ts'
 
 /** For a bundled model: settings under which the policy matters, and what it changes there. */
 const settings: Readonly<Record<string, { fix?: Record<string, PlainValue>; metric?: string }>> = {
-  'threads/thread-pool discipline': { fix: { load: 'open', arrivalRate: 370, threads: 6 }, metric: 'meanResponse' },
-  'threads/thread-pool sizing': { fix: { threads: 2 }, metric: 'meanResponse' },
-  'threads/thread-pool admission': { fix: { load: 'open', arrivalRate: 370, threads: 6 }, metric: 'meanResponse' },
-  'servers/organisation admission': { fix: { poolSize: 1 }, metric: 'meanResponse' },
+  'threads/thread-pool discipline': { fix: { load: 'open', arrivalRate: 370, threads: 6 }, metric: 'meanLatency' },
+  'threads/thread-pool sizing': { fix: { threads: 2 }, metric: 'meanLatency' },
+  'threads/thread-pool admission': { fix: { load: 'open', arrivalRate: 370, threads: 6 }, metric: 'meanLatency' },
+  'servers/organisation admission': { fix: { poolSize: 1 }, metric: 'meanLatency' },
   'parts/service api.admission': { fix: { 'api.threads': 1, 'readers.rate': 70, 'api.work': 'exponential(10ms)' } },
-  'servers/organisation sizing': { fix: { poolSize: 1 }, metric: 'meanResponse' },
+  'servers/organisation sizing': { fix: { poolSize: 1 }, metric: 'meanLatency' },
   'parts/service api.discipline': { fix: { 'api.threads': 1, 'readers.rate': 70, 'api.work': 'exponential(10ms)' } },
   'parts/service api.client.policy': { fix: { 'clients.keys': 'uniform(0, 1e6)' } },
   'parts/service api.client.backoff': {

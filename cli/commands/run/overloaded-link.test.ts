@@ -18,7 +18,7 @@ network: { latency: 1ms, upload: { server: 4Mbps } }
 fix: { organisation: pool, cpu: 0.1ms, blocking: 0s, replySize: 10kB }
 vary: { arrivalRate: [25, 75] }
 run: { warmUp: 2s, horizon: 22s, replications: 5 }
-claims: [{ claim: It answers., expect: meanResponse < 100s }]
+claims: [{ claim: It answers., expect: meanLatency < 100s }]
 ${more}`,
   )
   return file
@@ -45,7 +45,7 @@ it('names it in a sweep and its check, with the design point, and lets no claim 
 })
 
 it('names the link that sets a limit', async () => {
-  const question = ['--vary', 'arrivalRate', '--until', 'meanResponse < 100ms', '--precision', '0.1']
+  const question = ['--vary', 'arrivalRate', '--until', 'meanLatency < 100ms', '--precision', '0.1']
   const { out } = await runHere(
     'limit',
     study('limit'),

@@ -16,7 +16,14 @@ const blocksOf = (out: string): string[][] =>
 
 it('shows the main metrics first, and neither what does not apply nor how intervals are computed', async () => {
   const { out } = await runHere(...words)
-  expect(blocksOf(out)[0]).toEqual(['success', 'goodput', 'meanLatency', 'p99Latency', 'transmissions', 'executions'])
+  expect(blocksOf(out)[0]).toEqual([
+    'success',
+    'throughput',
+    'meanLatency',
+    'p99Latency',
+    'transmissions',
+    'executions',
+  ])
   expect(out).toMatch(/^repeated +[\d.]+ ± [\d.]+ % /m)
   expect(out).toMatch(/^Always 0: .*hedges/m)
   expect(out).not.toMatch(/^hedges |increase|slice|unacknowledged|jackknife/m)

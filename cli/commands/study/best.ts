@@ -72,7 +72,7 @@ export function addBest(program: Command): void {
     )
     .takes('set', 'seed', 'warmUp', 'horizon', 'json', 'out', 'jobs', 'fresh', 'eventList', 'memory')
     .examples([
-      ['meanwhile best threads/thread-pool --metric meanResponse --within 5%', 'the fastest thread count'],
+      ['meanwhile best threads/thread-pool --metric meanLatency --within 5%', 'the fastest thread count'],
       ['meanwhile best shop.yaml --metric clients.p99Latency --within 10ms', 'best configuration of your own system'],
       ["meanwhile best queueing/mmc --minimise servers --until 'p99Wait <= 1s'", 'the fewest servers'],
     ])

@@ -156,7 +156,7 @@ it('long levels have a number in the table, and are written below it with their 
 it('a metric that is not shown gets a line if its runs are too short, but not for few events', async () => {
   const study = await read('', 'rpc/retries')
   const rows = [
-    ...['success', 'goodput', 'replies', 'wasted'].map((metric) => row({}, 1, 0, { metric })),
+    ...['success', 'throughput', 'replies', 'wasted'].map((metric) => row({}, 1, 0, { metric })),
     row({}, 1, 0, { metric: 'tooOld', flags: ['FEW-EVENTS', 'FEWTAIL=9', 'SHORT'] }),
   ]
   expect(answer(study, rows).notes.slice(1)).toEqual([

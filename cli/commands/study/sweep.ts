@@ -45,7 +45,7 @@ export function addSweep(program: Command): void {
         .conflicts('watch'),
     )
     .addOption(
-      new Option('--metric <metric...>', 'record and draw only these metrics, such as p95Response')
+      new Option('--metric <metric...>', 'record and draw only these metrics, such as p95Latency')
         .argParser(moreNames)
         .conflicts('watch'),
     )

@@ -27,7 +27,7 @@ async function refusal(...words: string[]) {
 }
 
 const sweepPool = (...words: string[]) =>
-  works('sweep', 'threads/thread-pool', ...words, ...short, '--metric', 'meanResponse')
+  works('sweep', 'threads/thread-pool', ...words, ...short, '--metric', 'meanLatency')
 
 const shop = `title: Shop
 system:
@@ -41,11 +41,11 @@ const shopChart = 'charts: [{ id: own, kind: line, x: clients.rate, y: clients.m
 describe('sweep --vary', () => {
   it('starts from the defaults of a model, so that a design point equals the same run', async () => {
     const out = await sweepPool('--vary', 'threads=1,2', '--out', 'defaults')
-    expect(out).toMatch(/^threads +meanResponse/m)
+    expect(out).toMatch(/^threads +meanLatency/m)
     const alone = parsed(await works('run', 'threads/thread-pool', 'threads=2', ...short, '--csv'))
     const swept = rowsOf('defaults/runs.csv').filter(({ threads }) => threads === '2')
     expect(swept.map(({ fingerprint }) => fingerprint)).toEqual(alone.map(({ fingerprint }) => fingerprint))
-    expect(readdirSync('defaults/charts')).toEqual(['meanResponse.svg', 'meanResponse.txt'])
+    expect(readdirSync('defaults/charts')).toEqual(['meanLatency.svg', 'meanLatency.txt'])
   })
 
   it('draws no metric that is constant, unless it is named', async () => {
@@ -61,11 +61,11 @@ describe('sweep --vary', () => {
   it('renews the formats that chart has added', async () => {
     await sweepPool('--vary', 'threads=1,2', '--out', 'renewed')
     await works('chart', 'renewed', '--format', 'csv')
-    const drawn = text('renewed/charts/meanResponse.csv')
+    const drawn = text('renewed/charts/meanLatency.csv')
     await sweepPool('--vary', 'threads=1,2,3', '--out', 'renewed')
-    expect(text('renewed/charts/meanResponse.csv')).not.toBe(drawn)
+    expect(text('renewed/charts/meanLatency.csv')).not.toBe(drawn)
     await sweepPool('--vary', 'threads=1,2', '--out', 'renewed')
-    expect(text('renewed/charts/meanResponse.csv')).toBe(drawn)
+    expect(text('renewed/charts/meanLatency.csv')).toBe(drawn)
   })
 
   it('saves a study that gives the same bytes in place, and the same runs as a copy', async () => {
@@ -74,7 +74,7 @@ describe('sweep --vary', () => {
     await sweepPool('--vary', ...factors, '--set', 'threads=2', '--out', 'first')
     await works('sweep', 'first/study.yaml', '--out', 'again')
     expect(tables('again')).toEqual(tables('first'))
-    expect(text('again/charts/meanResponse.svg')).toBe(text('first/charts/meanResponse.svg'))
+    expect(text('again/charts/meanLatency.svg')).toBe(text('first/charts/meanLatency.svg'))
     expect(await works('sweep', 'first/study.yaml')).toContain('(8 were there already)')
     copyFileSync('first/study.yaml', 'copy.yaml')
     await works('sweep', 'copy.yaml')

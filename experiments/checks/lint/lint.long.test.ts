@@ -237,13 +237,13 @@ measure: [a.p99Latency, b.p99Latency]`,
   })
 
   it.each([
-    ['meanResponse', 'rejection', 1],
+    ['meanLatency', 'rejection', 1],
     ['throughput', 'rejection', 0],
     ['throughput', 'processes', 1],
   ])('wants the failures where the latency is: with a chart of %s, and %s measured', async (y, other, count) => {
-    const text = `model: servers/organisation\ntitle: T\nvary: { cores: [1, 2] }\nmeasure: [meanResponse, throughput, ${other}]
+    const text = `model: servers/organisation\ntitle: T\nvary: { cores: [1, 2] }\nmeasure: [meanLatency, throughput, ${other}]
 charts: [{ id: a, kind: line, x: cores, y: ${y} }]`
-    const rows = [{ ...row(10, 1), metric: 'meanResponse', flags: ['UNANSWERED=0.3'] }]
+    const rows = [{ ...row(10, 1), metric: 'meanLatency', flags: ['UNANSWERED=0.3'] }]
     const server = await parseStudy({ name: 'server', file: 'server.yaml' }, text)
     expect(textsOf('latency-of-few', subject(server, rows))).toHaveLength(count)
   })

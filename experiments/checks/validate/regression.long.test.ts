@@ -15,7 +15,7 @@ const claim = claimsWith({ source, run: runs(8) })
 const churn = (churnRate: number, meanHops: number): Claim =>
   claim(`With ${60 * churnRate} joins and departures per minute, every lookup is answered, in ${meanHops} hops.`)
     .with({ nodes: 1000, successors: 20, routing: 'fingers-and-successors' })
-    .with({ churnRate, keys: 0, lookups: 12_000, lookupRate: 4 })
+    .with({ churnRate, keys: 0, lookups: 12_000, arrivalRate: 4 })
     // A finger is refreshed every five minutes: warm-up covers three rounds.
     .run({ warmUp: 1000, horizon: Infinity, replications: 10 })
     .tolerance({ relative: 0.03, reason: 'it depends on details that the paper leaves open' })

@@ -170,8 +170,7 @@ function loadOf({ model }: Study, isClosed: boolean, load: string | undefined): 
     return isClosed ? kind === 'integer' : kind === 'real' && unit === '1/s'
   })
   const wanted = load === undefined ? (isClosed ? ['clients'] : ['arrivalRate', 'rate']) : [load]
-  const released = numbers.find((name) => wanted.includes(model.commonNames?.[name] ?? ''))
-  const found = wanted.find((name) => numbers.includes(name)) ?? released
+  const found = wanted.find((name) => numbers.includes(name))
   if (found !== undefined) return found
   const what = isClosed ? 'a number of clients' : 'a rate'
   if (numbers.length === 0) throw new Error(`The measured load is ${what}, and ${model.name} has no such parameter.`)

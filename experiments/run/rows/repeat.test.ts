@@ -24,9 +24,9 @@ const ofAccount = (name: string) => ({
   rate: `${name}.throughput`,
   success: `${name}.success`,
 })
-const pool = { model: 'threads/thread-pool', metrics: { latency: 'meanResponse', rate: 'throughput' } }
+const pool = { model: 'threads/thread-pool', metrics: { latency: 'meanLatency', rate: 'throughput' } }
 const servers = { model: 'servers/organisation', metrics: { ...pool.metrics, success: 'success' } }
-const rpc = { model: 'rpc/retries', metrics: { latency: 'meanLatency', rate: 'goodput', roughSuccess: 'success' } }
+const rpc = { model: 'rpc/retries', metrics: { latency: 'meanLatency', rate: 'throughput', roughSuccess: 'success' } }
 const chord = { model: 'p2p/chord', metrics: { latency: 'meanLatency', failure: 'failedShare' } }
 const swarm = {
   model: 'p2p/bittorrent',

@@ -42,8 +42,8 @@ const answers: Readonly<Record<string, (at: Lookup) => string>> = {
   },
   'servers/organisation'(at) {
     const [low, high] = [60, 200].map((arrivalRate) => ({ organisation: 'iterative', arrivalRate }))
-    const pool = at('meanResponse', { ...high, organisation: 'pool' })
-    return `An iterative server responds in ${at('meanResponse', low!)} at 60 requests/s. At 200/s it takes ${at('meanResponse', high!)}, while a thread pool takes ${pool}.`
+    const pool = at('meanLatency', { ...high, organisation: 'pool' })
+    return `An iterative server responds in ${at('meanLatency', low!)} at 60 requests/s. At 200/s it takes ${at('meanLatency', high!)}, while a thread pool takes ${pool}.`
   },
   'rpc/retries'(at) {
     const [once, retried] = ['maybe', 'at-least-once'].map((semantics) => ({ semantics, replyLoss: 0.4 }))

@@ -8,17 +8,17 @@ vary:
   load: [0.2, 0.4, 0.6, 0.7, 0.8, 0.9]
 opening: { attempts: 0 }
 run: { warmUp: 200s, horizon: 1000s, replications: 5 }
-measure: [meanResponse, steals]
+measure: [meanLatency, steals]
 charts:
   - id: response
     kind: line
     title: Mean time in system
     x: load
-    y: meanResponse
+    y: meanLatency
     by: attempts
     band: ci
     overlay: theory
 claims:
   - claim: At load 0.9, one steal attempt more than halves the time in system.
-    expect: meanResponse[attempts == 1] < 0.5 * meanResponse[attempts == 0]
+    expect: meanLatency[attempts == 1] < 0.5 * meanLatency[attempts == 0]
     at: load == 0.9

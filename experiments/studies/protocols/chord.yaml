@@ -5,7 +5,7 @@ question: How often must nodes stabilise to keep lookups right, if each is up fo
 faults: [{ kind: churn, up: exponential(30min), down: exponential(10min) }]
 fix:
   nodes: 64
-  lookupRate: 0.02/s
+  arrivalRate: 0.02/s
   fingerPeriod: 1min
 vary:
   stabilisePeriod: [15s, 30s, 60s, 120s]

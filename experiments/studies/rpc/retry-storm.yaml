@@ -3,7 +3,7 @@ title: A retry storm and how to stop it
 question: What does a 10 s outage do to clients that retry a query once, and how does a retry budget help?
 fix:
   semantics: at-least-once
-  callRate: 240/s
+  arrivalRate: 240/s
   requestLoss: 0
   replyLoss: 0
   latency: 0
@@ -25,7 +25,7 @@ run:
   replications: 5
   series: { intervals: 74, replications: 5 }
 accept: { no-warm-up: the charts show the whole run around the outage }
-measure: [sliceRequests, sliceGoodput, requestRate, goodput]
+measure: [sliceRequests, sliceGoodput, requestRate, throughput]
 charts:
   - id: requests
     kind: timeseries
@@ -40,7 +40,7 @@ charts:
     kind: timeseries
     title: Queries answered in time
     x: time
-    y: goodput
+    y: throughput
     by: retryBudget
     band: ci
     yLabel: Successful queries per second

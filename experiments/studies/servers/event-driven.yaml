@@ -17,7 +17,7 @@ run:
   horizon: 50s
   replications: 5
 accept: { long-warm-up: the stage controllers take 2 s to add each thread }
-measure: [throughput, meanResponse, fairness]
+measure: [throughput, meanLatency, fairness]
 charts:
   - id: throughput
     kind: line

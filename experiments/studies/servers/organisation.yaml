@@ -16,13 +16,13 @@ opening: { organisation: iterative, arrivalRate: 90 }
 run:
   atLeast: { warmUp: 5s, horizon: 45s }
   replications: 5
-measure: [meanResponse, throughput, rejection, processes]
+measure: [meanLatency, throughput, rejection, processes]
 charts:
   - id: response
     kind: line
     title: Mean response time
     x: arrivalRate
-    y: meanResponse
+    y: meanLatency
     by: organisation
     yScale: log
     band: ci
@@ -53,5 +53,5 @@ claims:
     expect: throughput[organisation == 'iterative'] < 0.5 * throughput[organisation == 'thread-per-request'] < throughput[organisation == 'pool']
     at: arrivalRate == 360
   - claim: Forking a process per request is slower than using a pool.
-    expect: meanResponse[organisation == 'pool'] < meanResponse[organisation == 'super-server']
+    expect: meanLatency[organisation == 'pool'] < meanLatency[organisation == 'super-server']
     at: arrivalRate >= 120

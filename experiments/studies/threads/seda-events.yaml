@@ -19,7 +19,7 @@ run:
   horizon: 8s
   replications: 5
 accept: { long-warm-up: with 65536 tasks the first round alone takes two seconds }
-measure: [throughput, meanResponse]
+measure: [throughput, meanLatency]
 charts:
   - id: throughput
     kind: line
@@ -36,7 +36,7 @@ charts:
     kind: line
     title: Latency
     x: clients
-    y: meanResponse
+    y: meanLatency
     xScale: log
     yScale: log
     band: ci
@@ -58,6 +58,6 @@ claims:
     within: 10%
     source: Welsh, Culler, Brewer, SOSP 2001, figure 4
   - claim: Latency grows in proportion to the number of tasks.
-    expect: meanResponse[clients == 16384] == 16 * meanResponse[clients == 1024]
+    expect: meanLatency[clients == 16384] == 16 * meanLatency[clients == 1024]
     within: 5%
     source: Welsh, Culler, Brewer, SOSP 2001, figure 4

@@ -20,7 +20,7 @@ run:
   warmUp: 500ms
   horizon: 4s
   replications: 5
-measure: [throughput, meanResponse, switchOverhead]
+measure: [throughput, meanLatency, switchOverhead]
 charts:
   - id: throughput
     kind: line
@@ -37,7 +37,7 @@ charts:
     kind: line
     title: Latency
     x: threads
-    y: meanResponse
+    y: meanLatency
     xScale: log
     yScale: log
     band: ci

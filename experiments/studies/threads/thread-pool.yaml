@@ -18,7 +18,7 @@ run:
   warmUp: 5s
   horizon: 25s
   replications: 5
-measure: [throughput, meanResponse, coreUtilisation, switchOverhead]
+measure: [throughput, meanLatency, coreUtilisation, switchOverhead]
 charts:
   - id: throughput-by-switch-cost
     kind: line

@@ -2,7 +2,7 @@
 model: webos/replica-choice
 title: Load balancing with stale load reports
 question: What is the response time when the least loaded replica is chosen from reports that are several service times old?
-fix: { replicas: 8, callRate: 640/s, pickers: 1 }
+fix: { replicas: 8, arrivalRate: 640/s, pickers: 1 }
 vary:
   choice: [least-loaded, round-robin, random]
   loadPeriod: [1ms, 3ms, 10ms, 20ms, 40ms, 70ms, 100ms]

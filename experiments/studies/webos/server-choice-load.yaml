@@ -5,16 +5,16 @@ question: How does response time grow with load under each way of directing requ
 fix: { choice: random, service: exponential(10ms), ttl: 20s, rttMain: 20ms }
 vary:
   policy: [central, dns-alias, http-redirect, smart-client]
-  callRate: [40/s, 80/s, 120/s, 160/s, 200/s, 240/s, 280/s, 320/s]
-where: policy != 'central' or callRate < 100
-opening: { policy: dns-alias, callRate: 240/s }
+  arrivalRate: [40/s, 80/s, 120/s, 160/s, 200/s, 240/s, 280/s, 320/s]
+where: policy != 'central' or arrivalRate < 100
+opening: { policy: dns-alias, arrivalRate: 240/s }
 run: { warmUp: 20s, horizon: 320s, replications: 8 }
 measure: [firstResponse, laterResponse]
 charts:
   - id: response
     kind: line
     title: Response time of the first request
-    x: callRate
+    x: arrivalRate
     y: firstResponse
     yScale: log
     by: policy
@@ -24,7 +24,7 @@ charts:
 claims:
   - claim: At low load, a redirect through the main site costs more than the load imbalance of DNS.
     expect: firstResponse[policy == 'dns-alias'] < firstResponse[policy == 'http-redirect']
-    at: callRate <= 160
+    at: arrivalRate <= 160
   - claim: At high load, the load imbalance of DNS costs more than the redirect.
     expect: firstResponse[policy == 'http-redirect'] < firstResponse[policy == 'dns-alias']
-    at: callRate >= 280
+    at: arrivalRate >= 280

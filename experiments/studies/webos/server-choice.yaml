@@ -2,7 +2,7 @@
 model: webos/server-choice
 title: Requests lost when a replica fails
 question: How many requests are lost, by the replica selection mechanism and the DNS TTL?
-fix: { callRate: 20/s, resolvers: 1000, failsAt: 0s }
+fix: { arrivalRate: 20/s, resolvers: 1000, failsAt: 0s }
 vary:
   policy: [dns-alias, http-redirect, smart-client]
   ttl: 50s..300s step 50s

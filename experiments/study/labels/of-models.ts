@@ -106,7 +106,7 @@ export const parametersOfModels: Table = {
   'webos/process-control': `guests: Guest processes`,
   'webos/rent-a-server': `threshold: Scale-out threshold; startDelay: Start-up time`,
   'webos/replica-choice': `choice: Replica selection`,
-  'webos/server-choice': `policy: Selection mechanism; ttl: DNS time to live; callRate: Requests per second`,
+  'webos/server-choice': `policy: Selection mechanism; ttl: DNS time to live; arrivalRate: Requests per second`,
   'webos/shared-files': `policy: Consistency policy`,
 }
 

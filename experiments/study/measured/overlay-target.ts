@@ -48,7 +48,7 @@ export function loadParameters(target: OverlayTarget): Record<'rate' | 'pace' | 
   const first = (...names: string[]): string | undefined =>
     names.find((name) => parameters.some((parameter) => parameter.name === name))
   if (parts === undefined) {
-    const rate = first('arrivalRate', 'requestRate', 'callRate', 'rate')
+    const rate = first('arrivalRate', 'requestRate', 'rate')
     return { rate, pace: undefined, clients: first('clients', 'terminals', 'population') }
   }
   const part = clientsOf(target) ?? ''

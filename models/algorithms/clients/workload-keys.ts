@@ -1,7 +1,6 @@
 /** The parameters and metrics of a `Workload`, and what it leaves of a model's closed forms and laws. */
 import { ValueProblem } from '../../framework/values/value-problem.ts'
-import { type RequestAccount, requestMetrics } from '../../framework/metrics/account.ts'
-import { type Law, mostLevels, type Tally } from '../../../engine/index.ts'
+import { type Law, mostLevels } from '../../../engine/index.ts'
 import type { ArrivalPattern, Laws, Parameter, Parameters } from '../../framework/model/definition.ts'
 import { byClass, type ClassValues } from '../../framework/parameters/by-class.ts'
 import { classMix, type ClassShare } from '../../framework/parameters/class-mix.ts'
@@ -52,28 +51,11 @@ export function classProblem(p: WorkloadSettings): string | undefined {
 export const ofEachClass = <P extends WorkloadSettings>(p: P): P[] =>
   p.byClass.size === 0 ? [p] : p.class.map(({ name }) => ({ ...p, ...p.byClass.get(name) }))
 
-/** The common names of the released metrics `meanResponse` and `p99Response`. */
-export const asLatency = { meanResponse: 'meanLatency', p99Response: 'p99Latency' } as const
-
-/** `meanResponse` and `p99Response` under their common names. */
-export const latencyMetrics = {
-  meanLatency: { ...requestMetrics.meanLatency, onRequest: true },
-  p99Latency: { ...requestMetrics.p99Latency, onRequest: true, pooledWith: 'p99Response' },
-} as const
-
-/** Some closed forms under their common names too. */
-export function alsoByCommonNames<Known extends LongRun<'meanResponse' | 'rejection'>>(
-  known: Known,
-): Known & LongRun<'meanLatency' | 'success'> {
-  const { meanResponse, rejection } = known
-  return { ...known, meanLatency: meanResponse, success: rejection === undefined ? undefined : 1 - rejection }
+/** Some closed forms, with the share of successes that follows from them. */
+export function withSuccess<Known extends LongRun<'rejection'>>(known: Known): Known & LongRun<'success'> {
+  const { rejection } = known
+  return { ...known, success: rejection === undefined ? undefined : 1 - rejection }
 }
-
-/** The values of `latencyMetrics`. */
-export const latenciesOf = ({ latency, latencies }: RequestAccount): { meanLatency: Tally; p99Latency: number } => ({
-  meanLatency: latency,
-  p99Latency: latencies.quantile(0.99),
-})
 
 const slowdown = 'the latency of a successful request divided by its work'
 const ofSlowdown = { unit: '1', kind: 'number', best: 'smallest', normalisedTime: true } as const

@@ -10,7 +10,7 @@ import type { RunningParameters } from './parameters.ts'
 /** An overlay whose protocol runs. */
 export interface Maintained {
   /** Lookups in the whole overlay, 1/s. */
-  readonly lookupRate: number
+  readonly arrivalRate: number
   /** The mean lifetime of a node, s; Infinity without churn. */
   readonly lifetime: number
   /** The time in which a node checks all its routing entries, s. */
@@ -26,7 +26,7 @@ export function withSessions(p: RunningParameters, repairTime: number): Maintain
   const living = p.nodes * shareUp(p)
   const isPoisson = p.joinPhase === 0 && Math.abs(p.lifetime.variance / (lifetime * lifetime) - 1) < 1e-9
   return {
-    lookupRate: living / p.lookupInterval,
+    arrivalRate: living / p.lookupInterval,
     lifetime,
     repairTime,
     ...(isPoisson && { departureRate: living / lifetime }),
@@ -45,7 +45,7 @@ function ageing({ lifetime, repairTime }: Maintained): SlowTime[] {
  * @param maintained gives undefined for static tables
  */
 export function overlayPace<P extends RunningParameters>(maintained: (p: P) => Maintained | undefined) {
-  const steadyRate = (p: P): number | undefined => maintained(p)?.lookupRate
+  const steadyRate = (p: P): number | undefined => maintained(p)?.arrivalRate
   const endsAt = (p: P): number => p.lookups / (steadyRate(p) ?? 0)
   const trials = 'lookups.ended'
   return {

@@ -8,7 +8,7 @@ it('treats machines without stealing as independent queues', () => {
   const said = (parameters: Record<string, PlainValue>) => {
     const { resolved } = resolveParameters(model, { attempts: 0, taskTime: 'exponential(2s)', ...parameters })
     return [
-      model.theory?.meanResponse?.(resolved),
+      model.theory?.meanLatency?.(resolved),
       model.theory?.steals?.(resolved),
       model.theory?.failedAttempts?.(resolved),
       model.theory?.utilisation?.(resolved),

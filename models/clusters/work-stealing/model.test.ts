@@ -14,16 +14,16 @@ describe('work stealing', () => {
 
   it('leaves the task alone that a machine works on', () => {
     // Two machines and hardly a task: none has to wait, so none can be stolen.
-    const { steals, meanResponse } = run({ machines: 2, load: 0.001, taskTime: '1s' }, 10_000)
+    const { steals, meanLatency } = run({ machines: 2, load: 0.001, taskTime: '1s' }, 10_000)
     expect(steals).toBe(0)
-    expect(meanResponse).toBeCloseTo(1, 2)
+    expect(meanLatency).toBeCloseTo(1, 2)
   })
 
   it('lets two machines do nearly as well as with one queue', () => {
     const two = { machines: 2, load: 0.8, attempts: 1 }
     // A common queue takes 1 / (1 - 0.64), queues apart 1 / (1 - 0.8).
-    const { meanResponse } = run(two, 20_000)
-    expect(meanResponse).toBeGreaterThan(2.6)
-    expect(meanResponse).toBeLessThan(3.4)
+    const { meanLatency } = run(two, 20_000)
+    expect(meanLatency).toBeGreaterThan(2.6)
+    expect(meanLatency).toBeLessThan(3.4)
   })
 })

@@ -15,7 +15,7 @@ export default defineModel({
   parameters,
   dependsOn: { stealFrom: { attempts: { not: 0 } }, stealTime: { attempts: { not: 0 } } },
   metrics: {
-    meanResponse: { unit: 's', doc: 'Mean time in system of a task, from arrival to completion.' },
+    meanLatency: { unit: 's', doc: 'Mean time in system of a task, from arrival to completion.' },
     steals: { unit: 'steals', best: 'none', doc: 'Mean number of times a task is stolen.' },
     failedAttempts: { unit: 'attempts', best: 'smallest', doc: 'Number of failed steal attempts per completed task.' },
     utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Time-average fraction of busy machines.' },
@@ -69,7 +69,7 @@ export default defineModel({
     })
 
     return () => ({
-      meanResponse: response.mean,
+      meanLatency: response.mean,
       steals: steals.count / response.count,
       failedAttempts: failed.count / response.count,
       utilisation: working.mean / p.machines,

@@ -6,7 +6,7 @@ import type { Settings } from './parameters.ts'
 
 /** The closed forms of the metrics, each undefined where none is known. */
 export const formulas = {
-  ...closedForms(['meanResponse', 'steals', 'failedAttempts'], (p: Settings) =>
+  ...closedForms(['meanLatency', 'steals', 'failedAttempts'], (p: Settings) =>
     p.attempts > 0 ? fluidLimit(p) : apart(p),
   ),
   utilisation: (p: Settings) => Math.min(1, p.load),
@@ -14,8 +14,8 @@ export const formulas = {
 
 /** Without stealing each machine is an M/G/1 queue. */
 function apart({ load, taskTime: { mean, variance } }: Settings) {
-  const meanResponse = load < 1 ? mean + pollaczekKhinchine(load / mean, mean, variance)! : undefined
-  return { meanResponse, steals: 0, failedAttempts: 0 }
+  const meanLatency = load < 1 ? mean + pollaczekKhinchine(load / mean, mean, variance)! : undefined
+  return { meanLatency, steals: 0, failedAttempts: 0 }
 }
 
 /**
@@ -30,7 +30,7 @@ function fluidLimit({ machines, load, taskTime, attempts, stealFrom, stealTime }
   // A machine becomes idle whenever it completes its only task.
   const attemptsPerTask = (load - two) / load
   return {
-    meanResponse: taskTime.mean * (1 + two / (load * (1 - factor))),
+    meanLatency: taskTime.mean * (1 + two / (load * (1 - factor))),
     steals: attemptsPerTask * two,
     failedAttempts: attemptsPerTask * (1 - two),
   }

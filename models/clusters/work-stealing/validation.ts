@@ -6,12 +6,12 @@ const single = 'M/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 3.2'
 
 const claim = claimsWith({ source: limit })
 
-const stealing = (load: number, meanResponse: number, alone: number): Claim =>
-  claim(`At load ${load}, stealing cuts the time in system from ${alone} to ${meanResponse.toFixed(1)} service times.`)
+const stealing = (load: number, meanLatency: number, alone: number): Claim =>
+  claim(`At load ${load}, stealing cuts the time in system from ${alone} to ${meanLatency.toFixed(1)} service times.`)
     .with({ load })
     .run(load > 0.9 ? { warmUp: 300, horizon: 600, replications: 6 } : { warmUp: 100, horizon: 300, replications: 6 })
     .tolerance({ relative: 0.02, reason: 'the formula is for infinitely many machines, not 500' })
-    .gives({ meanResponse, utilisation: load })
+    .gives({ meanLatency, utilisation: load })
 
 export default [
   stealing(0.5, 1.618, 2),
@@ -24,12 +24,12 @@ export default [
     .from(single)
     .with({ attempts: 0, load: 0.5, taskTime: 'exponential(2s)' })
     .run({ warmUp: 100, horizon: 600, replications: 6 })
-    .gives({ meanResponse: 4 }),
+    .gives({ meanLatency: 4 }),
   claim('More attempts help; slow transfers reduce the gain, and a steal threshold of four reduces it further.')
     .with({ machines: 200, load: 0.8 })
     .run({ warmUp: 60, horizon: 360, replications: 6 })
     .order({
-      meanResponse: {
+      meanLatency: {
         rises: [
           { attempts: 3 },
           { attempts: 1 },

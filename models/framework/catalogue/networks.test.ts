@@ -57,7 +57,7 @@ describe('on a constant latency, a model agrees with its form without a network'
     const shared = { organisation: 'iterative' }
     const on = await run('servers/organisation', { ...shared, 'network.latency': 0.05 }, 10.1)
     const off = await run('servers/organisation', shared, 10)
-    expect(on.meanResponse).toBeCloseTo(off.meanResponse + 0.1, 9)
+    expect(on.meanLatency).toBeCloseTo(off.meanLatency + 0.1, 9)
   })
 })
 
@@ -66,7 +66,7 @@ describe('Chord in messages', () => {
     ...chord,
     lookups: 3000,
     churnRate: 0.1,
-    lookupRate: 5,
+    arrivalRate: 5,
     'network.latency': 0.02,
     destination: 'owner',
   }
@@ -188,7 +188,7 @@ describe('a setting that would mislead', () => {
       { ...ring, protocol: 'running', stabilisePeriod: '1s', lookups: 1e6, 'network.loss': 0.4 },
       /have a wrong successor/,
     ],
-    ['rpc/retries', { ...access, replySize: '1MB', callRate: 0.5, timeout: 10 }, /one after the other/],
+    ['rpc/retries', { ...access, replySize: '1MB', arrivalRate: 0.5, timeout: 10 }, /one after the other/],
   ])('warns in %s: %j', async (name, parameters, message) => {
     expect(await remarks(name, parameters)).toMatch(message)
   })

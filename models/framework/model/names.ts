@@ -31,13 +31,12 @@ export type FieldName =
   | `${string}.${'calls' | 'class' | 'only'}.${string}`
   | `${string}.${number}`
 
-/** A common name in place of a released one among the parameters `P`, or a value of one class: `long.cpu`. */
+/** A value of one class among the parameters `P`: `long.cpu`. */
 export type WorkloadName<P> = string extends keyof P
   ? never
-  :
-      | (keyof P & ('callRate' | 'lookupRate') extends never ? never : 'arrivalRate')
-      | ('thinkTime' extends keyof P ? 'think' : never)
-      | ('byClass' extends keyof P ? `${string}.${keyof P & string}` : never)
+  : 'byClass' extends keyof P
+    ? `${string}.${keyof P & string}`
+    : never
 
 /** A parameter or metric of a policy, which is named after one of the parameters `P`: `pieceSelection.window`. */
 export type PolicyName<P> = `${keyof P & string}.${string}`

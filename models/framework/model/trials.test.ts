@@ -41,7 +41,7 @@ function trialsOf(model: object, share: string, parameters: object, horizon: num
 }
 
 it('counts the calls of a serial client that seldom calls', () => {
-  const serial = { load: 'serial', clients: 1, thinkTime: 300, like: 'grpc', 'network.latency': '10ms' }
+  const serial = { load: 'closed', clients: 1, think: 300, like: 'grpc', 'network.latency': '10ms' }
   expect(trialsOf(retries, 'success', serial, 3500).trials).toBe(11)
 })
 

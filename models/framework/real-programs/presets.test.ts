@@ -84,7 +84,7 @@ describe('a pool like Java', () => {
   it('has the formulas of its core size if its queue has no limit', async () => {
     const model = await loadModel('threads/thread-pool')
     const response = (given: Given) =>
-      model.theory!['meanResponse']!(resolveParameters(model, { load: 'open', cpu: 0, ...given }).resolved)
+      model.theory!['meanLatency']!(resolveParameters(model, { load: 'open', cpu: 0, ...given }).resolved)
     expect(response({ like: 'java', coreThreads: 3, threads: 50 })).toBe(response({ threads: 3 }))
     expect(response({ like: 'java', coreThreads: 3, queueLimit: 5 })).toBeUndefined()
   })
@@ -107,9 +107,9 @@ describe('gRPC', () => {
     [{ waitsForDeadline: false }, 1],
   ])('with %j holds a closed-loop client whose back-off outlasts the deadline for %f s', async (given, time) => {
     const client = {
-      load: 'serial',
+      load: 'closed',
       clients: 1,
-      thinkTime: 'deterministic(1s)',
+      think: 'deterministic(1s)',
       latency: 0,
       bandwidth: 0,
       errorShare: 1,

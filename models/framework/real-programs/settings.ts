@@ -120,7 +120,7 @@ const sockets: RealProgram = {
   model: 'servers/organisation',
   common: { like: 'linux', organisation: 'pool', cpu: 'deterministic(0)' },
   run: { warmUp: 15, horizon: 615, replications: 8 },
-  limits: { rejection: 0.1, p99Response: 0.25, meanResponse: 0.1 },
+  limits: { rejection: 0.1, p99Latency: 0.25, meanLatency: 0.1 },
   settings: halves(
     {
       '1 thread, backlog 1, one SYN': { ...daemon(1, 1, 4, 'deterministic(0.2)'), ...once },
@@ -159,7 +159,7 @@ const java: RealProgram = {
   model: 'threads/thread-pool',
   common: { like: 'java', load: 'open', cpu: 'deterministic(0)' },
   run: { warmUp: 20, horizon: 620, replications: 8 },
-  limits: { meanResponse: 0.05, liveThreads: 0.05 },
+  limits: { meanLatency: 0.05, liveThreads: 0.05 },
   settings: halves(
     {
       '32 core threads that time out': { ...pool(32, 32, 10, 0.6), keepAlive: 2, coreTimeOut: true },
@@ -181,7 +181,7 @@ const java: RealProgram = {
   ),
 }
 
-const failing = (errorShare: number, load: Setting = { callRate: 5 }): Setting => ({
+const failing = (errorShare: number, load: Setting = { arrivalRate: 5 }): Setting => ({
   like: 'grpc',
   ...load,
   latency: 0,
@@ -190,9 +190,9 @@ const failing = (errorShare: number, load: Setting = { callRate: 5 }): Setting =
   errorShare,
 })
 const serial = (clients: number, think: number): Setting => ({
-  load: 'serial',
+  load: 'closed',
   clients,
-  thinkTime: `exponential(${think})`,
+  think: `exponential(${think})`,
 })
 const hedged = (servers: number, errorShare: number, more: number): Setting => ({
   'clients.rate': 5,
@@ -211,7 +211,7 @@ const grpc: RealProgram = {
   model: 'rpc/retries',
   common: {},
   run: { warmUp: 20, horizon: 420, replications: 6 },
-  limits: { transmissions: 0.03, success: 0.03, goodput: 0.05, 'web.calls': 0.03, 'clients.success': 0.03 },
+  limits: { transmissions: 0.03, success: 0.03, throughput: 0.05, 'web.calls': 0.03, 'clients.success': 0.03 },
   settings: halves(
     {
       '30 % errors': failing(0.3),
@@ -270,8 +270,8 @@ const tcp: RealProgram = {
   ),
 }
 
-const calls = (callRate: number, requestSize: number, roundTrip: number, packetLoss: number): Setting => ({
-  callRate,
+const calls = (arrivalRate: number, requestSize: number, roundTrip: number, packetLoss: number): Setting => ({
+  arrivalRate,
   requestSize,
   'network.latency': roundTrip / 2,
   'network.packetLoss': packetLoss,
@@ -366,7 +366,7 @@ const replies: RealProgram = {
   model: 'servers/organisation',
   common: sockets.common,
   run: { warmUp: 10, horizon: 40, replications: 4 },
-  limits: { meanResponse: 0.1, p99Response: 0.25 },
+  limits: { meanLatency: 0.1, p99Latency: 0.25 },
   settings: halves(
     {},
     {
@@ -421,7 +421,7 @@ const restart: RealProgram = {
   settings: [
     { name: 'a restart, 1 client', heldOut: true, parameters: { ...downFor5s, ...serial(1, 0.1) } },
     // The real calls share one connection, but the model gives each open-loop call a host and a connection.
-    { name: 'a restart, 20 calls/s', heldOut: true, parameters: { ...downFor5s, callRate: 20 }, showsLimit: true },
+    { name: 'a restart, 20 calls/s', heldOut: true, parameters: { ...downFor5s, arrivalRate: 20 }, showsLimit: true },
   ],
 }
 

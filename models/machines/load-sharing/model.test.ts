@@ -10,7 +10,7 @@ const run = (parameters: Record<string, PlainValue>) =>
 
 describe('machines that share their load', () => {
   it('leave a process where it is when nobody else is there', () => {
-    expect(run({ arrivalRate: 0.001, work: '1s' })).toMatchObject({ meanResponse: 1, placed: 0, moved: 0 })
+    expect(run({ arrivalRate: 0.001, work: '1s' })).toMatchObject({ meanLatency: 1, placed: 0, moved: 0 })
   })
 
   it('move nothing where they are told not to', () => {

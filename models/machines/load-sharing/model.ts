@@ -11,7 +11,7 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    meanResponse: { unit: 's', doc: 'Mean time in system of a process, from arrival to completion, R.' },
+    meanLatency: { unit: 's', doc: 'Mean time in system of a process, from arrival to completion, R.' },
     placed: {
       unit: '1',
       kind: 'share',
@@ -54,7 +54,7 @@ export default defineModel({
       sim.spawn(process(places.integer(0, p.nodes - 1), work))
     })
 
-    return () => ({ meanResponse: response, placed, moved, residual })
+    return () => ({ meanLatency: response, placed, moved, residual })
   },
 })
 

@@ -10,7 +10,7 @@ const many = 200
 /** Closed forms; those of times assume exponential work, instant moves and many machines. */
 export const formulas = {
   residual,
-  meanResponse: (p: Settings) => {
+  meanLatency: (p: Settings) => {
     const load = p.arrivalRate * p.work.mean
     if (!isExponential(p.work) || load >= 1 || (p.transfer > 0 && !isAlone(p))) return undefined
     if (isAlone(p)) return p.work.mean / (1 - load)

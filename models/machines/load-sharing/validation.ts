@@ -9,13 +9,13 @@ const run = { warmUp: 30, horizon: 130, replications: 10 }
 
 const claim = claimsWith({ source: eager, run })
 
-const shared = (threshold: number, probes: number, meanResponse: number): Claim =>
+const shared = (threshold: number, probes: number, meanLatency: number): Claim =>
   claim(
-    `At 80 % load, threshold ${threshold} with ${probes} ${probes === 1 ? 'probe' : 'probes'} cuts the time in system from 5 service times to ${meanResponse.toFixed(2)}.`,
+    `At 80 % load, threshold ${threshold} with ${probes} ${probes === 1 ? 'probe' : 'probes'} cuts the time in system from 5 service times to ${meanLatency.toFixed(2)}.`,
   )
     .with({ ...busy, threshold, probes })
     .tolerance({ relative: 0.03, reason: '200 machines, not infinitely many' })
-    .gives({ meanResponse })
+    .gives({ meanLatency })
 
 const lasting = (age: number): Claim =>
   claim(`A process that has run for ${age} s runs at least as long again with probability one half.`)
@@ -33,19 +33,19 @@ export default [
     .from('M/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 3.2')
     .with({ ...busy, moves: 'none' })
     .run({ warmUp: 80, horizon: 240, replications: 10 })
-    .gives({ meanResponse: 5, placed: 0, moved: 0 }),
+    .gives({ meanLatency: 5, placed: 0, moved: 0 }),
   claim('At 50 % load the best threshold is 1: a process should probe as soon as its machine is busy.')
     .with({ nodes: 100, arrivalRate: 0.5 })
-    .order({ meanResponse: { rises: [{ threshold: 1 }, { threshold: 2 }, { threshold: 3 }] } }),
+    .order({ meanLatency: { rises: [{ threshold: 1 }, { threshold: 2 }, { threshold: 3 }] } }),
   claim('At 90 % load a threshold of 2 is better than 1.')
     .with({ nodes: 100, arrivalRate: 0.9 })
-    .order({ meanResponse: { with: { threshold: 2 }, is: 'less', than: { threshold: 1 } } }),
+    .order({ meanLatency: { with: { threshold: 2 }, is: 'less', than: { threshold: 1 } } }),
   claim('With ten probes, a threshold of 1 is still better than 2 at 85 % load.')
     .with({ nodes: 100, arrivalRate: 0.85, probes: 10 })
-    .order({ meanResponse: { with: { threshold: 1 }, is: 'less', than: { threshold: 2 } } }),
+    .order({ meanLatency: { with: { threshold: 1 }, is: 'less', than: { threshold: 2 } } }),
   claim('With a single probe, a threshold of 2 is already better than 1 at 75 % load.')
     .with({ nodes: 100, arrivalRate: 0.75, probes: 1 })
-    .order({ meanResponse: { with: { threshold: 2 }, is: 'less', than: { threshold: 1 } } }),
+    .order({ meanLatency: { with: { threshold: 2 }, is: 'less', than: { threshold: 1 } } }),
   lasting(1),
   lasting(5),
   claim('Migrating running processes to idle machines helps, and placing new ones as well helps more.')
@@ -53,11 +53,11 @@ export default [
     .with({ work: 'hyperexponential(1s, 3)' })
     .run({ warmUp: 50, horizon: 200, replications: 10 })
     .order({
-      meanResponse: { falls: [{ moves: 'none' }, { moves: 'running' }, { moves: 'both' }] },
+      meanLatency: { falls: [{ moves: 'none' }, { moves: 'running' }, { moves: 'both' }] },
       moved: { with: { moves: 'running', age: '4s' }, is: 'less', than: { moves: 'running' } },
       placed: { with: { moves: 'new', threshold: 3 }, is: 'less', than: { moves: 'new' } },
     }),
   claim('The longer a move takes, the less load sharing gains.')
     .from('A transfer only delays a process')
-    .order({ meanResponse: { rises: [{ transfer: 0 }, { transfer: '0.2s' }, { transfer: '1s' }] } }),
+    .order({ meanLatency: { rises: [{ transfer: 0 }, { transfer: '0.2s' }, { transfer: '1s' }] } }),
 ]

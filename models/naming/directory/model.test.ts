@@ -42,14 +42,14 @@ it('tells everybody else of a change', () => {
 
 it('has servers that do in two halves what they do in the whole', () => {
   const utilisation = (warmUp: number, horizon: number) => {
-    const parameters = { strategy: 'central', nodes: 10, lookupRate: 1, updateRate: 0, serviceRate: 100 }
+    const parameters = { strategy: 'central', nodes: 10, arrivalRate: 1, updateRate: 0, serviceRate: 100 }
     return simulate(model, { parameters, seed: '1', replication: 0, warmUp, horizon }).responses['utilisation']!
   }
   expect((utilisation(0, 50) + utilisation(50, 100)) / 2).toBeCloseTo(utilisation(0, 100), 9)
 })
 
 it('takes no way to ask oneself', () => {
-  expect(run({ strategy: 'everywhere', nodes: 10, lookupRate: 1, latency: '1s' })['meanLookup']).toBeLessThan(0.1)
+  expect(run({ strategy: 'everywhere', nodes: 10, arrivalRate: 1, latency: '1s' })['meanLookup']).toBeLessThan(0.1)
 })
 
 it('takes no time when a node remembers every answer', () => {
@@ -58,6 +58,6 @@ it('takes no time when a node remembers every answer', () => {
 })
 
 it('takes two ways and a service with a directory that has nothing else to do', () => {
-  const quiet = { nodes: 1, updateRate: 0, lookupRate: 1, serviceRate: 1e9, latency: '10ms' }
+  const quiet = { nodes: 1, updateRate: 0, arrivalRate: 1, serviceRate: 1e9, latency: '10ms' }
   expect(run(quiet)['meanLookup']).toBeCloseTo(0.02, 6)
 })

@@ -63,7 +63,7 @@ export default defineModel({
         act(draws.integer(0, nodes - 1), draws.integer(0, nodes - 1)),
       )
     }
-    anybody('look-ups', p.lookupRate, (node, name) => {
+    anybody('look-ups', p.arrivalRate, (node, name) => {
       const request = new Request(node, sim.now, seen)
       seen.begin(request)
       sim.begin(lookUp(node, name), request)

@@ -6,7 +6,7 @@ export const parameters = {
     doc: 'Where names are stored: replicated on every node, in one central directory, sharded over servers, or in a Chord-like overlay of the nodes.',
   }),
   nodes: count(1000, 'nodes', 'Number of nodes, N; each has one name and looks up names.', { max: 1_000_000 }),
-  lookupRate: rate(0.1, 'Poisson rate of lookups per node, q.'),
+  arrivalRate: rate(0.1, 'Poisson rate of lookups per node, q.'),
   updateRate: rate(0.001, 'Poisson rate of name updates per node, u.', { min: 0 }),
   serviceRate: rate(
     1000,

@@ -4,8 +4,8 @@ import type { Settings } from './parameters.ts'
 import { longestFinger } from './routes.ts'
 
 /** Lookups per second and node that miss its cache. */
-function asked({ strategy, lookupRate, cached }: Settings): number {
-  return strategy === 'everywhere' ? lookupRate : lookupRate * (1 - cached)
+function asked({ strategy, arrivalRate, cached }: Settings): number {
+  return strategy === 'everywhere' ? arrivalRate : arrivalRate * (1 - cached)
 }
 
 /** Requests per second at one name server; for the strategy servers, at one that holds `names` names. */
@@ -56,7 +56,7 @@ export function messages({ strategy, nodes, cached }: Settings): number {
 
 /** Lookup messages per second and node. */
 export function lookupTraffic(p: Settings): number {
-  return p.lookupRate * messages(p)
+  return p.arrivalRate * messages(p)
 }
 
 /** Update messages per second in total: to every other node, or to the server of the name. */

@@ -17,7 +17,7 @@ const central = (nodes: number, meanLookup: number, horizon: number): Claim =>
 const everywhere = (nodes: number, updateTraffic: number, horizon: number): Claim =>
   claim(`Full replication on ${nodes} nodes costs ${updateTraffic} update messages/s and none for lookups.`)
     .from(copies)
-    .with({ strategy: 'everywhere', nodes, lookupRate: 0.001 })
+    .with({ strategy: 'everywhere', nodes, arrivalRate: 0.001 })
     .run({ warmUp: 0, horizon, replications: 10 })
     .gives({ updateTraffic, messages: 0, lookupTraffic: 0 })
 
@@ -55,7 +55,7 @@ export default [
   overlay(9000, 0.757),
   claim('In an overlay of 1024 nodes, a lookup visits 5 nodes and takes 6 messages on average.')
     .from(`${chord}; tandem queues: Kleinrock vol. 1, section 4.8`)
-    .with({ strategy: 'overlay', nodes: 1024, lookupRate: 1, updateRate: 1, serviceRate: 20, latency: '10ms' })
+    .with({ strategy: 'overlay', nodes: 1024, arrivalRate: 1, updateRate: 1, serviceRate: 20, latency: '10ms' })
     .run({ warmUp: 5, horizon: 35, replications: 10 })
     .gives({ meanLookup: (5 + 1 / 1024) / (20 - 2 * (5 + 1 / 1024)) + 0.01 * (6 - 1 / 1024), updateTraffic: 5120 }),
   claim('Four servers support four times as many nodes as one, and a 50 % cache hit ratio doubles that.')

@@ -29,8 +29,8 @@ describe('a look-up', () => {
 
   it('finds objects that move while it is on its way, and takes longer for it', () => {
     for (const strategy of ['forwarding', 'home', 'tree']) {
-      const restless = run({ strategy, moveRate: 2, lookupRate: 0.1, side: '1s' }, 500)
-      const quiet = run({ strategy, moveRate: 0, lookupRate: 0.1, side: '1s' }, 500)
+      const restless = run({ strategy, moveRate: 2, arrivalRate: 0.1, side: '1s' }, 500)
+      const quiet = run({ strategy, moveRate: 0, arrivalRate: 0.1, side: '1s' }, 500)
       expect(restless['meanLookup']).toBeGreaterThan(1.5 * quiet['meanLookup']!)
     }
   })

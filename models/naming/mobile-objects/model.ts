@@ -27,7 +27,7 @@ export default defineModel({
   },
   theory: { meanLookup, directLookup, asked, meanUpdate },
   laws: {
-    slow: (p) => [goneAfter('the time between lookups of an object', p.lookupRate === 0 ? 0 : 3 / p.lookupRate)],
+    slow: (p) => [goneAfter('the time between lookups of an object', p.arrivalRate === 0 ? 0 : 3 / p.arrivalRate)],
   },
   run: { warmUp: 500, horizon: 5500, replications: 10 },
   build(sim, p) {
@@ -101,7 +101,7 @@ export default defineModel({
 
     const asking = new OpenClients(sim, {
       name: 'callers',
-      rate: objects * p.lookupRate,
+      rate: objects * p.arrivalRate,
       calls: { name: 'look-up', inside: 0, call: lookUp },
     })
     arrivals(sim, { rate: objects * p.moveRate, stream: sim.stream('times of moves') }, move)

@@ -7,7 +7,7 @@ export const parameters = {
   ),
   objects: count(1000, 'objects', 'Number of mobile objects.', { max: 1_000_000 }),
   levels: count(5, 'levels', 'Depth of the quadtree that divides a square area into 4^levels sites.', { max: 10 }),
-  lookupRate: rate(0.01, 'Poisson rate of lookups per object.'),
+  arrivalRate: rate(0.01, 'Poisson rate of lookups per object.'),
   moveRate: rate(0.01, 'Poisson rate of moves per object.', { min: 0 }),
   callers: count(
     1,

@@ -16,8 +16,8 @@ function within(level: number, { levels, side }: Settings): number {
 }
 
 /** Whether lookups rarely overlap with moves or each other, as the closed forms assume. */
-function isQuiet({ moveRate, lookupRate, side }: Settings): boolean {
-  return (moveRate + lookupRate) * side <= 0.02
+function isQuiet({ moveRate, arrivalRate, side }: Settings): boolean {
+  return (moveRate + arrivalRate) * side <= 0.02
 }
 
 /** Places among which an object moves. */
@@ -66,7 +66,7 @@ export function chain(places: number, movesPerLookup: number): { readonly mean: 
 }
 
 function chainOf(p: Settings): { readonly mean: number; readonly none: number } | undefined {
-  return p.remembers ? chain(places(p), (p.moveRate * p.callers) / p.lookupRate) : undefined
+  return p.remembers ? chain(places(p), (p.moveRate * p.callers) / p.arrivalRate) : undefined
 }
 
 /** Mean number of intermediate sites and directories that a lookup visits. */

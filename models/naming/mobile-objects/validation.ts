@@ -10,7 +10,7 @@ const overTree = Math.SQRT2 * (6 / 7)
 
 const run = { warmUp: 1000, horizon: 3000, replications: 10 }
 /** A million sites, which approximate a continuum. */
-const fine = { levels: 10, side: '1s', lookupRate: 0.001, moveRate: 0.001 }
+const fine = { levels: 10, side: '1s', arrivalRate: 0.001, moveRate: 0.001 }
 const rare = { warmUp: 5000, horizon: 25_000, replications: 10 }
 
 const claim = claimsWith({ run })
@@ -22,7 +22,7 @@ export default [
     .gives({ asked: 3, meanUpdate: 0 }),
   claim('Each of four callers follows four times as many pointers as a single caller that makes all lookups.')
     .from(geometric)
-    .with({ levels: 10, callers: 4, lookupRate: 0.02 })
+    .with({ levels: 10, callers: 4, arrivalRate: 0.02 })
     .gives({ asked: 2 }),
   claim('A caller that never caches the location follows every move since the start.')
     .from('Poisson process: m t moves, where t averages half of the run')

@@ -33,7 +33,7 @@ const levels = ['latency', 'flows', 'packets']
 const styles = ['iterative', 'recursive']
 
 describe('a static ring', () => {
-  const even = { placement: 'even', successors: 19, lookups: 1000, lookupRate: 100 }
+  const even = { placement: 'even', successors: 19, lookups: 1000, arrivalRate: 100 }
 
   it.each(levels)(
     'has lost the keys of hosts that are down, and finds the next live node, at the level %s',
@@ -60,7 +60,7 @@ describe('a static ring', () => {
 
   it.each(styles)('leaves out the open %s lookups of a host that crashes, however short that is', (style) => {
     // All lookups begin within 0.2 s, and a message takes 1 s. Only those that need none end before the crash.
-    const slow = { style, lookups: 100, lookupRate: 1000, 'network.accessLatency': '500ms', deadline: 100 }
+    const slow = { style, lookups: 100, arrivalRate: 1000, 'network.accessLatency': '500ms', deadline: 100 }
     const { meanLatency, failedShare } = run('{kind: crash, at: 500ms, for: 1ms}', slow)
     expect([meanLatency, failedShare]).toEqual([0, 0])
   })
@@ -93,7 +93,7 @@ describe('a maintained ring', () => {
   })
 
   it('runs as without faults if a crash picks no host', () => {
-    const more = { churnRate: 0.2, stabilisePeriod: 2, lookupRate: 2 }
+    const more = { churnRate: 0.2, stabilisePeriod: 2, arrivalRate: 2 }
     expect(result('{kind: crash, pick: 0}', more, 0, 60).fingerprint).toBe(result('', more, 0, 60).fingerprint)
   })
 
@@ -135,7 +135,7 @@ describe('a maintained ring', () => {
   })
 
   it('places the newcomers of a churnRate on hosts that are up', () => {
-    const more = { churnRate: 0.05, stabilisePeriod: 2, lookupRate: 2, lookups: 1e9 }
+    const more = { churnRate: 0.05, stabilisePeriod: 2, arrivalRate: 2, lookups: 1e9 }
     const responses = run('{kind: crash, sites: [site2]}', more, 100, 300)
     expect(responses).toMatchObject({ 'network.bytesBetweenSites': 0, 'network.drops': 0 })
   })

@@ -110,7 +110,7 @@ describe('a Chord ring', () => {
   })
 
   it('answers lookups under churn, hardly ever wrongly, and runs into more dead nodes the faster they leave', () => {
-    const churn = { nodes: 300, successors: 12, routing: 'fingers-and-successors', lookups: 4000, lookupRate: 4 }
+    const churn = { nodes: 300, successors: 12, routing: 'fingers-and-successors', lookups: 4000, arrivalRate: 4 }
     const runs = [0.02, 0.2].map((churnRate) => run({ ...churn, churnRate }))
     expect(runs.map(({ unansweredShare }) => unansweredShare)).toEqual([0, 0])
     // Table III of the ToN paper has at most 16 failures in 10 000 lookups.
@@ -120,7 +120,7 @@ describe('a Chord ring', () => {
   })
 
   it('goes on answering in a ring of a handful of nodes under churn', () => {
-    expect(run({ nodes: 3, churnRate: 0.01, lookups: 500, lookupRate: 1 })['meanLatency']).toBeGreaterThan(0)
+    expect(run({ nodes: 3, churnRate: 0.01, lookups: 500, arrivalRate: 1 })['meanLatency']).toBeGreaterThan(0)
   })
 
   it('is built by its own protocol: nodes that join one after the other find their places and fill their tables', () => {
@@ -203,7 +203,7 @@ describe.each([{ latency: '50ms' }, { 'network.latency': '50ms' }])('with %j', (
   })
 
   it('a join that fails is repeated, so that the ring does not drain', () => {
-    const ring = { nodes: 200, churnRate: 0.4, successors: 1, lookupRate: 1, lookups: 2000 }
+    const ring = { nodes: 200, churnRate: 0.4, successors: 1, arrivalRate: 1, lookups: 2000 }
     // The time average of the random walk has a standard deviation of sqrt(2 x 0.4 x 2000 / 3) = 23 nodes.
     expect(run({ ...latency, ...ring })['livingNodes']).toBeGreaterThan(200 - 3 * 23)
   })
@@ -223,7 +223,7 @@ describe.each([{ latency: '50ms' }, { 'network.latency': '50ms' }])('with %j', (
 })
 
 it.each([
-  ['lookupRate', { protocol: 'running', lookupRate: 5 }],
+  ['arrivalRate', { protocol: 'running', arrivalRate: 5 }],
   ['stabilisePeriod', { stabilisePeriod: '5s' }],
 ])('says where %s has no effect', (name, given) => {
   expect(idleSettings(model, [resolveParameters(model, given).values])).toMatchObject([{ name }])

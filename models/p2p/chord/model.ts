@@ -71,7 +71,6 @@ export default defineModel({
     'Stoica, Morris, Karger, Kaashoek and Balakrishnan, Chord: A Scalable Peer-to-peer Lookup Service, SIGCOMM 2001',
   parameters,
   newer: ['nextHop', 'success'],
-  commonNames: { lookupRate: 'arrivalRate' },
   added: {
     join: 'lazy',
     fingerChoice: 'first',
@@ -329,8 +328,8 @@ export default defineModel({
  */
 function startLookups(sim: Simulation, p: Chord, start: () => void, startNoMore: () => void): void {
   const stream = sim.stream('lookup arrivals')
-  const pattern = varying<ArrivalPattern>(p, 'lookupRate')
-  if (pattern === undefined) return void arrivals(sim, { rate: p.lookupRate, stream, limit: p.lookups }, start)
+  const pattern = varying<ArrivalPattern>(p, 'arrivalRate')
+  if (pattern === undefined) return void arrivals(sim, { rate: p.arrivalRate, stream, limit: p.lookups }, start)
   const [lastChange, lastRate] = pattern.rates.changes.at(-1)!
   const isCyclic = pattern.rates.period < Infinity
   let lastLookup = Infinity

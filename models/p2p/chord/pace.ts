@@ -24,7 +24,7 @@ function maintained(p: WithFaults): Maintained | undefined {
     p.churnRate === 0
       ? withSessions(p, repairTime(p))
       : {
-          lookupRate: p.lookupRate,
+          arrivalRate: p.arrivalRate,
           lifetime: p.nodes / p.churnRate,
           repairTime: repairTime(p),
           departureRate: p.churnRate,
@@ -48,6 +48,6 @@ export const pace: Laws<Chord, never> = {
     if (maintained(p) !== undefined) return ofOverlay.overrides(p, run)
     // A static ring has nothing to warm up. If its lookups come to an end, a warm-up would only drop the fast ones.
     const isTimed = run.intervals !== undefined || (p['network.faults']?.length ?? 0) > 0
-    return !isTimed && p.lookups / p.lookupRate < run.horizon ? { warmUp: 0 } : {}
+    return !isTimed && p.lookups / p.arrivalRate < run.horizon ? { warmUp: 0 } : {}
   },
 }

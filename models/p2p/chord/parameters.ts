@@ -43,7 +43,7 @@ export const parameters = {
     'Number of lookups after which a run ends, unless a maintained ring is still in its warm-up at that time.',
     { max: 1e9 },
   ),
-  lookupRate: orPattern(rate(1000, 'Poisson arrival rate of lookups in the whole ring, or a load pattern or trace.')),
+  arrivalRate: orPattern(rate(1000, 'Poisson arrival rate of lookups in the whole ring, or a load pattern or trace.')),
   latency: durations('exponential(50ms)', 'One-way delay of a message.'),
   latencyScope: choice(
     ['pair', 'message'],
@@ -117,7 +117,7 @@ export const dependsOn = {
   replicas: [{ failedFraction: { not: 0 } }, { 'network.faults': { not: 'none' } }],
   // On a network, a finger can be nearer than the successor.
   routing: [{ successors: { not: 1 } }, ...isMaintained.flatMap((one) => onNetwork.map((and) => ({ ...one, ...and })))],
-  lookupRate: { protocol: 'at rest' },
+  arrivalRate: { protocol: 'at rest' },
   timeout: mayTimeOut,
   atDead: mayTimeOut,
   headerBytes: [...isMaintained, ...onNetwork],

@@ -147,7 +147,15 @@ const protocol: Claim[] = [
       .from(
         `${exactLaw}, with the probability of a dead finger from the renewal-reward theorem; the experiment of ${sigcomm}, section 6.5 and figure 12`,
       )
-      .with({ nodes: 500, keys: 0, churnRate, lookups: 32_000, lookupRate: 16, atDead: 'give up', fingersPerRound: 52 })
+      .with({
+        nodes: 500,
+        keys: 0,
+        churnRate,
+        lookups: 32_000,
+        arrivalRate: 16,
+        atDead: 'give up',
+        fingersPerRound: 52,
+      })
       .run({ warmUp: 200, horizon: Infinity, replications: 24 })
       .precision(0.16)
       .tolerance({
@@ -168,7 +176,7 @@ const inMessages: Claim[] = [
     .from(
       `${ton}, table III, last row; joins and refreshes as in the authors' simulator (github.com/sit/dht, simulator/)`,
     )
-    .with({ ...thousand, keys: 0, churnRate: 0.4, lookupRate: 1, lookups: 1e9 })
+    .with({ ...thousand, keys: 0, churnRate: 0.4, arrivalRate: 1, lookups: 1e9 })
     .with({ 'network.latency': 0, 'network.jitter': 'exponential(50ms)' })
     .with({ join: 'announced', departure: 'graceful', refresh: 'one entry' })
     .run({ warmUp: 1000, horizon: 6000, replications: 12 })

@@ -10,7 +10,7 @@ export const declaration = {
     joinPhase: duration(0, 'Time within which the nodes join, one by one; 0: the ring starts with correct tables.'),
     stabilisePeriod: times('uniform(15s, 45s)', 'Time between two stabilisation rounds of a node.', { above: 0 }),
     fingerPeriod: times('uniform(15s, 45s)', 'Time between two refreshes of a finger by a node.', { above: 0 }),
-    lookupRate: rate('0.1/s', 'Poisson rate of the lookups of each node, for uniform keys.'),
+    arrivalRate: rate('0.1/s', 'Poisson rate of the lookups of each node, for uniform keys.'),
   },
   network: { roles: { nodes: 'nodes' }, defaults: { latency: '50ms', timeout: '500ms' } },
   operations: { lookup: 'A lookup, until its origin has the successor list of the predecessor of the key.' },

@@ -9,7 +9,7 @@ type Keys = Record<string, string | number>
 const run = (parameters: Keys, warmUp: number, horizon: number, replication = 0) =>
   simulate(model, { parameters, warmUp, horizon, replication }).responses
 
-const quick = { nodes: 16, stabilisePeriod: 'uniform(1s, 3s)', fingerPeriod: '1s', lookupRate: 1 }
+const quick = { nodes: 16, stabilisePeriod: 'uniform(1s, 3s)', fingerPeriod: '1s', arrivalRate: 1 }
 
 it('takes intervals clockwise and without their ends', () => {
   expect([3, 4, 5, 9].map((x) => isBetween(x, 3, 5))).toEqual([false, true, false, false])
@@ -68,7 +68,7 @@ describe('beside p2p/chord on the same network', () => {
         keys: 0,
       } as const
       const pairs = Array.from({ length: replications }, (_, replication) => ({
-        ours: run({ ...own, lookupRate: 0.05 }, 10, 70, replication),
+        ours: run({ ...own, arrivalRate: 0.05 }, 10, 70, replication),
         theirs: simulate(independent, { parameters: { ...other, lookups: 500 }, replication }).responses,
       }))
       for (const [name, theirName] of Object.entries(metrics)) {

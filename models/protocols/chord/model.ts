@@ -51,7 +51,7 @@ export default defineModel({
         this.every(p.stabilisePeriod, () => this.stabilise())
         this.every(p.stabilisePeriod, () => this.checkPredecessor())
         this.every(p.fingerPeriod, () => this.fixFinger())
-        this.arrivals(p.lookupRate, () => this.operation('lookup', this.lookUp(this.#randomKey())))
+        this.arrivals(p.arrivalRate, () => this.operation('lookup', this.lookUp(this.#randomKey())))
       }
 
       #setConvergedTables(): void {

@@ -75,18 +75,18 @@ describe('several callers', () => {
 
 describe('an asynchronous caller', () => {
   it('goes on at once while a buffer is free', () => {
-    const { callerBlocked } = run({ mode: 'asynchronous', slots: 4, thinkTime: '3ms' })
+    const { callerBlocked } = run({ mode: 'asynchronous', slots: 4, think: '3ms' })
     expect(callerBlocked).toBe(0)
   })
 
   it('is blocked by one message more than there are buffers', () => {
-    const { callerBlocked } = run({ mode: 'asynchronous', slots: 2, thinkTime: '3ms' })
+    const { callerBlocked } = run({ mode: 'asynchronous', slots: 2, think: '3ms' })
     // Two calls in 8 ms, and 3 ms of work for each.
     expect(callerBlocked).toBeCloseTo(0.001, 4)
   })
 
   it('waits for its own memory when the kernel does not copy, and pays for the copy when it does', () => {
-    const sending = { mode: 'asynchronous', slots: 8, thinkTime: '20ms', headerSize: 0, bandwidth: '1Mbps' }
+    const sending = { mode: 'asynchronous', slots: 8, think: '20ms', headerSize: 0, bandwidth: '1Mbps' }
     const message = { argumentWords: 250, copyTime: '4us' }
     expect(run({ ...sending, ...message, buffering: 'user' })['callerBlocked']).toBeCloseTo(0.008, 12)
     expect(run({ ...sending, ...message, buffering: 'kernel' })['callerBlocked']).toBeCloseTo(0.001, 12)
@@ -96,15 +96,15 @@ describe('an asynchronous caller', () => {
 describe('futures', () => {
   it('block their caller for what is left of the calls of a round when he has computed', () => {
     // Two calls of 9 ms, one of which waits 1 ms for the other; he computes for 5 of these 10 ms.
-    const round = { mode: 'future', slots: 2, thinkTime: '5ms', procedure: '1ms', serverCpus: 1 }
+    const round = { mode: 'future', slots: 2, think: '5ms', procedure: '1ms', serverCpus: 1 }
     const { throughput, callerBlocked } = run(round)
     expect([throughput, callerBlocked]).toEqual([expect.closeTo(200 / 1.0005, 9), expect.closeTo(0.005 / 2, 12)])
   })
 
   it('never make fewer calls than a synchronous caller with the same computation for each call', () => {
     for (const slots of [1, 2, 5]) {
-      const rate = run({ mode: 'future', slots, thinkTime: `${2 * slots}ms`, procedure: '1ms' }, 5)['throughput']!
-      expect(rate).toBeGreaterThanOrEqual(run({ thinkTime: '2ms', procedure: '1ms' }, 5)['throughput']! - 1)
+      const rate = run({ mode: 'future', slots, think: `${2 * slots}ms`, procedure: '1ms' }, 5)['throughput']!
+      expect(rate).toBeGreaterThanOrEqual(run({ think: '2ms', procedure: '1ms' }, 5)['throughput']! - 1)
     }
   })
 })

@@ -23,7 +23,7 @@ export default defineModel({
     serverBusy: { unit: 'CPUs', best: 'none', doc: 'Time-average number of busy CPUs on the server.' },
   },
   theory: formulas,
-  laws: { slow: (p) => longThinking(p.thinkTime) },
+  laws: { slow: (p) => longThinking(p.think) },
   run: { warmUp: 2, horizon: 22, replications: 10 },
   check: parameterProblem,
   build(sim, p) {
@@ -34,7 +34,7 @@ export default defineModel({
 
     function* synchronous(): ProcessBody {
       for (;;) {
-        yield* sim.delay(p.thinkTime.sample(thinking))
+        yield* sim.delay(p.think.sample(thinking))
         const from = sim.now
         yield* exchange.finish(yield* exchange.make())
         calls.increment()
@@ -45,7 +45,7 @@ export default defineModel({
     function* asynchronous(): ProcessBody {
       const window = new Resource(sim, { name: 'window', capacity: p.slots })
       for (;;) {
-        yield* sim.delay(p.thinkTime.sample(thinking))
+        yield* sim.delay(p.think.sample(thinking))
         const from = sim.now
         const slot = yield* window.acquire()
         const call = yield* exchange.make()
@@ -68,7 +68,7 @@ export default defineModel({
         const results = []
         for (let i = 0; i < p.slots; i++) results.push(sim.spawn(exchange.finish(yield* exchange.make())))
         const issued = sim.now
-        yield* sim.delay(p.thinkTime.sample(thinking))
+        yield* sim.delay(p.think.sample(thinking))
         const computed = sim.now
         yield* sim.allOf(results)
         calls.increment(p.slots)

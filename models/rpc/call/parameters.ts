@@ -18,7 +18,7 @@ export const parameters = {
     'How calls are made. "synchronous": the caller blocks until the reply arrives; "asynchronous": it continues once the request is buffered or sent; "future": it issues a batch of calls, computes for the think time, then waits for all results.',
   ),
   callers: count(1, 'callers', 'Number of client threads that make calls.', { max: 10_000 }),
-  thinkTime: times('0s', 'Think time: how long a caller computes between calls (or batches of futures), Z.'),
+  think: times('0s', 'Think time: how long a caller computes between calls (or batches of futures), Z.'),
   slots: count(
     1,
     'slots',
@@ -75,15 +75,15 @@ export type Settings = Resolved<typeof parameters>
 
 /** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
 export function parameterProblem(p: Settings): string | undefined {
-  const { thinkTime, clientStub, clientReturn, serverStub, procedure, serialWork } = p
+  const { think, clientStub, clientReturn, serverStub, procedure, serialWork } = p
   if (p.serverMoves > 0 && p.binding === 'static')
     return 'serverMoves is above 0 with static binding, so the client would never find the server again: set binding to portmapper.'
-  const still = [thinkTime, clientStub, clientReturn, serverStub, procedure, serialWork].every(({ mean }) => mean === 0)
+  const still = [think, clientStub, clientReturn, serverStub, procedure, serialWork].every(({ mean }) => mean === 0)
   const words = p.argumentWords + p.resultWords
   const wire = p.latency > 0 || (p.bandwidth < Infinity && p.headerSize + words > 0)
   const data = words > 0 && p.marshalTime > 0
   if (still && !wire && !data)
-    return 'calls and think times take no time, so the clock would never advance: set procedure, latency or thinkTime above 0.'
+    return 'calls and think times take no time, so the clock would never advance: set procedure, latency or think above 0.'
   return undefined
 }
 

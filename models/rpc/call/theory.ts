@@ -13,7 +13,7 @@ export const formulas = whereKnown({
   callerBlocked: (p: Settings) => {
     // A caller makes a round of calls after each think time.
     const round = p.mode === 'future' ? p.slots : 1
-    return ((p.callers / throughput(p)) * round - p.thinkTime.mean) / round
+    return ((p.callers / throughput(p)) * round - p.think.mean) / round
   },
   payloadRate: (p: Settings) => throughput(p) * ((p.argumentWords + p.resultWords) * p.wordSize * 8),
   wireTime: (p: Settings) => {
@@ -68,8 +68,8 @@ function lookupsPerCall(p: Settings): number {
   // Beyond this, the server moves so fast that fewer than one look-up in a million is still valid.
   if (current < 1e-6) return NaN
   if (!p.cached) return 1 / current
-  const laws = [p.thinkTime, p.clientStub, p.serialWork, p.serverStub, p.procedure, p.clientReturn]
-  const rest = unloadedCall(p) + p.thinkTime.mean - laws.reduce((sum, { mean }) => sum + mean, 0)
+  const laws = [p.think, p.clientStub, p.serialWork, p.serverStub, p.procedure, p.clientReturn]
+  const rest = unloadedCall(p) + p.think.mean - laws.reduce((sum, { mean }) => sum + mean, 0)
   const still = laws.reduce((product, law) => product * laplace(law, p.serverMoves), math.exp(-p.serverMoves * rest))
   return (1 - still) / current
 }
@@ -83,7 +83,7 @@ function laplace(law: Law, s: number): number {
 function meanCall(p: Settings): number {
   // With one call at a time there is no contention.
   if (p.mode !== 'synchronous') return p.slots === 1 && p.callers === 1 && isStatic(p) ? unloadedCall(p) : NaN
-  if (p.callers > 1) return p.callers / throughput(p) - p.thinkTime.mean
+  if (p.callers > 1) return p.callers / throughput(p) - p.think.mean
   const lookups = lookupsPerCall(p)
   const { requestWire, emptyWire } = costsOf(p)
   const rejections = p.cached ? lookups : Math.max(0, lookups - 1)
@@ -92,8 +92,8 @@ function meanCall(p: Settings): number {
 }
 
 function throughput(p: Settings): number {
-  if (p.mode === 'synchronous') return p.callers > 1 ? severalCallers(p) : 1 / (p.thinkTime.mean + meanCall(p))
-  if (p.callers > 1 || !isStatic(p) || !isConstantCall(p) || p.thinkTime.variance > 0) return NaN
+  if (p.mode === 'synchronous') return p.callers > 1 ? severalCallers(p) : 1 / (p.think.mean + meanCall(p))
+  if (p.callers > 1 || !isStatic(p) || !isConstantCall(p) || p.think.variance > 0) return NaN
   // The stub and the outstanding calls must not compete for CPUs, nor requests with replies.
   if (p.clientCpus <= p.slots || (p.medium === 'shared' && p.slots > 1 && costsOf(p).emptyWire > 0)) return NaN
   return p.mode === 'future' ? p.slots / roundOfFutures(p) : windowThroughput(p)
@@ -107,7 +107,7 @@ function throughput(p: Settings): number {
  */
 function windowThroughput(p: Settings): number {
   const { requestWire } = costsOf(p)
-  const own = p.thinkTime.mean + stub(p) + (p.buffering === 'user' ? p.serialWork.mean + requestWire : 0)
+  const own = p.think.mean + stub(p) + (p.buffering === 'user' ? p.serialWork.mean + requestWire : 0)
   return Math.min(1 / own, 1 / slowestStation(p), p.slots / unloadedCall(p))
 }
 
@@ -116,7 +116,7 @@ function roundOfFutures(p: Settings): number {
   // Calls that overtake one another at several processors would need a schedule of their own.
   if (p.serverCpus > 1 && p.serverCpus < p.slots) return NaN
   const calls = unloadedCall(p) + (p.slots - 1) * Math.max(stub(p), slowestStation(p))
-  return Math.max(p.slots * stub(p) + p.thinkTime.mean, calls)
+  return Math.max(p.slots * stub(p) + p.think.mean, calls)
 }
 
 /** Time that the caller itself spends issuing a call, s. */
@@ -139,7 +139,7 @@ function slowestStation(p: Settings): number {
 function severalCallers(p: Settings): number {
   if (!isStatic(p)) return NaN
   const { callers } = p
-  const cycle = p.thinkTime.mean + unloadedCall(p)
+  const cycle = p.think.mean + unloadedCall(p)
   const serial = p.serialWork.mean > 0
   const atServer = callers > p.serverCpus && serverWork(p) > 0
   if (meetElsewhere(p) || (serial && atServer)) return NaN

@@ -203,7 +203,7 @@ const domains = rows(['LRPC', 157, 192, 164, 227], ['Taos RPC', 464, 539, 480, 6
 /** A call of 464 us on one processor, 250 us of it under the global lock. */
 const locked = { ...bare, clientStub: '214us', serialWork: '250us' }
 
-const moving = { ...bare, latency: '4ms', procedure: '2ms', lookupTime: '3ms', thinkTime: '10ms' }
+const moving = { ...bare, latency: '4ms', procedure: '2ms', lookupTime: '3ms', think: '10ms' }
 const gap = 0.01 + 0.01
 const stale = (1 - math.exp(-20 * gap)) * math.exp(20 * 0.008)
 
@@ -229,12 +229,12 @@ export default [
     .gives({ lookups: stale, meanCall: 0.01 + stale * (0.008 + 0.008 + 0.003) }),
   ...windows,
   exact('A batch of eight futures hides all but one round trip, and the computation as well.')
-    .with({ ...distant, mode: 'future', slots: 8, thinkTime: '12ms' })
+    .with({ ...distant, mode: 'future', slots: 8, think: '12ms' })
     .run({ warmUp: 0.9995, horizon: 0.9995 + 1.6, replications: 3 })
     // The last result arrives after r + 8 S = 16 ms, of which the caller waits 4.
     .gives({ throughput: 8 / 0.016, callerBlocked: 0.004 / 8 }),
   exact('A computation that outlasts the calls hides their latency completely.')
-    .with({ ...distant, mode: 'future', slots: 8, thinkTime: '20ms' })
+    .with({ ...distant, mode: 'future', slots: 8, think: '20ms' })
     .run({ warmUp: 0.9995, horizon: 0.9995 + 2, replications: 3 })
     .gives({ throughput: 8 / 0.02, callerBlocked: 0 }),
   conversions('xdr', 'little', 'little', 4),
@@ -293,7 +293,7 @@ export default [
         slots: 8,
         bandwidth: '16Mbps',
         copyTime: '1us',
-        thinkTime: '3ms',
+        think: '3ms',
         buffering,
       })
       .run(certain(1))

@@ -26,7 +26,7 @@ describe('a stub', () => {
   })
 
   it('loads every replica with every call when it calls all, so that queues take back what is gained', () => {
-    const busy = { queueing: 'fifo', callRate: 80, serviceTime: 'exponential(10ms)', pass: 'first', timeout: '10s' }
+    const busy = { queueing: 'fifo', arrivalRate: 80, serviceTime: 'exponential(10ms)', pass: 'first', timeout: '10s' }
     const all = run({ ...busy, replicas: 3, calling: 'all' })['meanCall']!
     const free = run({ ...busy, queueing: 'none', replicas: 3, calling: 'all' })['meanCall']!
     expect(all).toBeGreaterThan(3 * free)
@@ -40,7 +40,7 @@ describe('a stub', () => {
       pass: 'first',
       timeout: '100ms',
       serviceTime: '1ms',
-      callRate: 3,
+      arrivalRate: 3,
     }
     const [one, all] = ['one', 'all'].map((calling) => run({ ...failing, calling }, 2000))
     expect(one!['success']).toBeGreaterThan(0.7)
@@ -57,14 +57,14 @@ describe('a stub', () => {
       pass: 'first',
       calling: 'one',
       timeout: '100ms',
-      callRate: 3,
+      arrivalRate: 3,
     }
     const [none, sticky] = ['none', 'sticky'].map((rebinding) => run({ ...failing, rebinding }, 3000)['meanCall']!)
     expect(sticky).toBeLessThan(none! / 2)
   })
 
   it('passes an answer that it has kept only while that is young', () => {
-    const failing = { meanUp: '20s', meanDown: '20s', replicas: 1, pass: 'first', callRate: 3 }
+    const failing = { meanUp: '20s', meanDown: '20s', replicas: 1, pass: 'first', arrivalRate: 3 }
     const ages = ['0s', '5s', '1000s'].map((cacheTime) => run({ ...failing, cacheTime }, 2000))
     expect(ages[0]!['success']).toBe(ages[0]!['fresh'])
     expect(ages[1]!['success']).toBeGreaterThan(ages[1]!['fresh']!)
@@ -73,7 +73,7 @@ describe('a stub', () => {
   })
 
   it('finds a replica that has moved', () => {
-    const { success, rebindings } = run({ moveRate: 1, callRate: 1, latency: '1ms', replicas: 1 }, 1000)
+    const { success, rebindings } = run({ moveRate: 1, arrivalRate: 1, latency: '1ms', replicas: 1 }, 1000)
     expect(success).toBe(1)
     expect(rebindings).toBeGreaterThan(0.4)
     expect(rebindings).toBeLessThan(0.6)
@@ -99,7 +99,7 @@ describe('the closed forms', () => {
 
 describe('a stub that goes on to the next replica', () => {
   it('still takes the answer of those before it', () => {
-    const given = { replicas: 3, pass: 'first', calling: 'one', timeout: '20ms', callRate: 5 }
+    const given = { replicas: 3, pass: 'first', calling: 'one', timeout: '20ms', arrivalRate: 5 }
     const theory = (more: Given) => formulas.success(resolveParameters(model, { ...given, ...more }).resolved)
     // The first has 60 ms, the last 20 ms.
     expect(run({ ...given, serviceTime: '30ms' })['success']).toBe(1)

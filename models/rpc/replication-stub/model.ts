@@ -74,7 +74,7 @@ export default defineModel({
     }
     const program = new OpenClients(sim, {
       name: 'program',
-      rate: p.callRate,
+      rate: p.arrivalRate,
       calls: { name: 'call', inside: 0, call },
     })
 

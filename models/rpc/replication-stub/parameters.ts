@@ -10,7 +10,7 @@ export const parameters = {
     ['all', 'one'],
     'How the client library (stub) calls a replicated service. "all": every replica in parallel; "one": one replica at a time, trying the next after a time-out. "one" requires that a single reply is enough (pass = first).',
   ),
-  callRate: rate(20, 'Arrival rate of calls (Poisson), lambda.'),
+  arrivalRate: rate(20, 'Arrival rate of calls (Poisson), lambda.'),
   serviceTime: times('exponential(10ms)', 'Service time of a call at one replica.'),
   queueing: choice(['none', 'fifo'], 'Whether calls queue at a replica (fifo) or are all served concurrently (none).'),
   latency: duration(0, 'One-way propagation delay.'),

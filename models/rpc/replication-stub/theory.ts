@@ -97,7 +97,7 @@ function meanFailures(n: number, failure: number): number {
  * / (lambda + m).
  */
 function rebindings(p: Settings): number {
-  const short = (4 * p.latency + 1e-12) * (p.callRate + p.moveRate) < 0.005
+  const short = (4 * p.latency + 1e-12) * (p.arrivalRate + p.moveRate) < 0.005
   if (!short || p.meanUp < Infinity || tooLate(p) !== 0 || p.timeout < 10 * p.latency) return NaN
-  return ((p.calling === 'all' ? p.replicas : 1) * p.moveRate) / (p.callRate + p.moveRate)
+  return ((p.calling === 'all' ? p.replicas : 1) * p.moveRate) / (p.arrivalRate + p.moveRate)
 }

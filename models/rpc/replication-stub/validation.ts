@@ -6,13 +6,13 @@ const orders =
 const binomial = 'Binomial distribution of the number of replicas that are up: Feller, vol. 1 (1968), VI.2'
 
 const run = { warmUp: 10, horizon: 110, replications: 10 }
-const reliable = { callRate: 200, serviceTime: 'exponential(1s)', timeout: '1000s' }
+const reliable = { arrivalRate: 200, serviceTime: 'exponential(1s)', timeout: '1000s' }
 /** Calls that are short compared with the up times of the replicas, which are down 10 % of the time. */
-const failing = { callRate: 0.2, serviceTime: 'exponential(1ms)', timeout: '30ms', meanUp: '90s', meanDown: '10s' }
+const failing = { arrivalRate: 0.2, serviceTime: 'exponential(1ms)', timeout: '30ms', meanUp: '90s', meanDown: '10s' }
 const lives = { warmUp: 0, horizon: 100_000, replications: 10 }
 
 /** Fraction of the replicas that answered the last call and are down at the next: they change at a rate of 1/90 + 1/10. */
-const stale = (0.1 * (1 / 9)) / (1 / 9 + failing.callRate)
+const stale = (0.1 * (1 / 9)) / (1 / 9 + failing.arrivalRate)
 
 /** Age of the last answer in an outage: the outage so far, Exp(10 s), and the time since the last call before, Exp(1 s). */
 const bridged = 1 - (math.exp(-1) - 0.1 * math.exp(-10)) / 0.9
@@ -38,7 +38,7 @@ const slowest = (replicas: number, slow: number, hit: number, horizon: number): 
     .from('Dean and Barroso, "The tail at scale", CACM 56(2), 2013: 1 - (1 - p)^n')
     // Slow means later than the time-out, which an exponential service time is with probability exp(-t).
     .with({
-      callRate: replicas === 100 ? 40 : 2,
+      arrivalRate: replicas === 100 ? 40 : 2,
       replicas,
       pass: 'all',
       serviceTime: 'exponential(10ms)',
@@ -70,7 +70,7 @@ export default [
     .gives({ p99Call: math.ln(100) / 3 }),
   claim('The slowest of a hundred leaves takes 5.2 mean service times.')
     .from(`${orders}: H(100); fan-out: Dean and Barroso, "The tail at scale", CACM 56(2), 2013`)
-    .with({ ...reliable, callRate: 20, replicas: 100, pass: 'all' })
+    .with({ ...reliable, arrivalRate: 20, replicas: 100, pass: 'all' })
     .run({ warmUp: 20, horizon: 170, replications: 10 })
     .precision(0.02)
     .gives({ meanCall: 5.187378 }),
@@ -99,7 +99,7 @@ export default [
     .gives({ messages: 1 + stale * 1.1 }),
   claim('A stub discovers a move at the next call, so m / (lambda + m) of the calls take an extra round trip.')
     .from('Two Poisson processes: the next event is a move with probability m / (lambda + m)')
-    .with({ replicas: 1, pass: 'first', callRate: 2, moveRate: 0.5, latency: '0.1ms', serviceTime: '1ms' })
+    .with({ replicas: 1, pass: 'first', arrivalRate: 2, moveRate: 0.5, latency: '0.1ms', serviceTime: '1ms' })
     .run({ warmUp: 10, horizon: 10_010, replications: 10 })
     .precision(0.03)
     .gives({ rebindings: 0.2, meanCall: 0.0002 + 0.001 + 0.2 * 0.0002 }),
@@ -107,13 +107,13 @@ export default [
     .from(
       'Time since the start of an exponential outage, and from the last call before it: a sum of two exponential times (Feller vol. 2, I.9 and XI.4)',
     )
-    .with({ ...failing, replicas: 1, pass: 'first', callRate: 1, timeout: '10ms', cacheTime: '10s' })
+    .with({ ...failing, replicas: 1, pass: 'first', arrivalRate: 1, timeout: '10ms', cacheTime: '10s' })
     .run({ warmUp: 0, horizon: 100_000, replications: 10 })
     .precision(0.02)
     .gives({ success: 0.9 + 0.1 * bridged, fresh: 0.9, cacheAge: youngAge / bridged }),
   claim('With queueing, calls to a replica at 50 % utilisation take twice the service time.')
     .from('M/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 3.2: S / (1 - rho)')
-    .with({ ...reliable, callRate: 0.5, replicas: 1, pass: 'first', queueing: 'fifo' })
+    .with({ ...reliable, arrivalRate: 0.5, replicas: 1, pass: 'first', queueing: 'fifo' })
     .run({ warmUp: 100, horizon: 20_100, replications: 10 })
     .gives({ meanCall: 2 }),
 ]

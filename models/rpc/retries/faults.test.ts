@@ -7,9 +7,9 @@ type Given = Record<string, PlainValue>
 
 /** One caller, who calls at 1 s. The request arrives at 1.1 s, is executed until 1.3 s, and its reply arrives at 1.4 s. */
 const oneCall: Given = {
-  load: 'serial',
+  load: 'closed',
   clients: 1,
-  thinkTime: 1,
+  think: 1,
   calls: 1,
   executionTime: 0.2,
   timeout: 1,
@@ -101,14 +101,14 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
 
     it.each([0.5, 1.2])('at %d s keeps it from calling until it has restarted and thought', (at) => {
       // Replies arrive 1.4 s, 2.8 s and 4.2 s after the restart.
-      const { goodput } = call({ calls: 0 }, `{kind: crash, role: clients, at: ${at}s, for: ${5 - at}s}`, 10)
-      expect(goodput).toBeCloseTo(3 / 10, 9)
+      const { throughput } = call({ calls: 0 }, `{kind: crash, role: clients, at: ${at}s, for: ${5 - at}s}`, 10)
+      expect(throughput).toBeCloseTo(3 / 10, 9)
     })
 
     it('takes its share from an open load', () => {
-      const { goodput, success } = run(stream, '{kind: crash, role: clients, pick: 500}', 40)
+      const { throughput, success } = run(stream, '{kind: crash, role: clients, pick: 500}', 40)
       // The standard deviation of 2000 calls in 40 s is 1.1 per second.
-      expect(Math.abs(goodput! - 50)).toBeLessThan(4)
+      expect(Math.abs(throughput! - 50)).toBeLessThan(4)
       expect(success).toBe(1)
     })
 
@@ -120,7 +120,7 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
       // The first call opens the breaker at 2 s, and the probe of 3 s is lost with its client. Replies come at 5.4, 6.8, 8.2 and 9.6 s.
       const given = { semantics: 'maybe', calls: 0, breakerFailures: 1, breakerPause: 0.5 }
       const faults = '{kind: crash, role: server, for: 2s}, {kind: crash, role: clients, at: 3.2s, for: 0.8s}'
-      expect(call(given, faults, 10)['goodput']).toBeCloseTo(4 / 10, 9)
+      expect(call(given, faults, 10)['throughput']).toBeCloseTo(4 / 10, 9)
     })
   })
 
@@ -170,8 +170,8 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
 
   it.each<Given>([
     { semantics: 'at-least-once', errorShare: 0.2, layers: 2, attempts: 2, breakerFailures: 5, breakerPause: 0.1 },
-    { semantics: 'at-most-once', load: 'serial', hedgeAfter: '20ms', deadline: '300ms', propagateDeadline: true },
-    { semantics: 'exactly-once', load: 'serial', acknowledging: 'server', retention: '50ms', replySize: '4kB' },
+    { semantics: 'at-most-once', load: 'closed', hedgeAfter: '20ms', deadline: '300ms', propagateDeadline: true },
+    { semantics: 'exactly-once', load: 'closed', acknowledging: 'server', retention: '50ms', replySize: '4kB' },
   ])('every call is booked under all faults together: %j', (mode) => {
     const given = { ...mode, calls: 400, servers: 2, executionTime: 'exponential(10ms)', 'network.latency': '5ms' }
     const faults = ['server', 'clients'].flatMap((role) => [
@@ -190,7 +190,7 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
   })
 
   it('clients without think time do not loop at an open breaker', () => {
-    const given = { thinkTime: 0, calls: 0, breakerFailures: 1 }
+    const given = { think: 0, calls: 0, breakerFailures: 1 }
     expect(() => call(given, '{kind: crash, role: server, at: 1s}')).toThrow(/Raise think/)
   })
 })

@@ -21,7 +21,7 @@ const backlog = 50
 /** The choices that the formulas and the offered load take into account. */
 export const covered = whereCovered<Settings>({
   semantics: { maybe: true, 'at-least-once': true, 'at-most-once': true, 'exactly-once': true },
-  load: { open: true, closed: true, serial: true },
+  load: { open: true, closed: true },
   timeoutPolicy: { fixed: true },
   acknowledging: { client: true, server: true },
   backoff: { none: true, fixed: true, exponential: true },
@@ -33,7 +33,7 @@ export const covered = whereCovered<Settings>({
  * come, no packet is dropped by a queue, the server is there, and calls end. Only then do attempts fail independently.
  */
 function isUndisturbed(p: Settings): boolean {
-  if (p.replicas > 1 || p.outageLength > 0 || (p.queueLimit > 0 && p.bandwidth > 0)) return false
+  if (p.replicas > 1 || p.outageLength > 0 || (p.linkQueue > 0 && p.bandwidth > 0)) return false
   if (p.errorShare > 0 || p.maxTokens < Infinity || p.attemptCap < Infinity || p.timeout === Infinity) return false
   if (isProtected(p) || p.hedgeAfter < Infinity || !isConstant(p.delaySpread, 0)) return false
   if (p.semantics === 'exactly-once' && p.acknowledging === 'server') return false
@@ -116,7 +116,7 @@ function serversSuffice(p: Settings): boolean {
   if (!isOpen(p)) return p.clients <= p.servers
   const losses = lossesOf(p)
   const perCall = recognisesDuplicates(p) && p.retention === 0 ? executed(losses) : arrivals(losses)
-  const busy = p.callRate * perCall * p.executionTime.mean
+  const busy = p.arrivalRate * perCall * p.executionTime.mean
   if (busy === 0) return true
   return busy < p.servers && p.servers - busy + p.servers * math.ln(busy / p.servers) <= math.ln(rareWait)
 }
@@ -127,7 +127,7 @@ function linkLoads(p: Settings): [number, number] {
   const acks = p.semantics === 'exactly-once' ? transmissionTime(p, p.ackSize) : 0
   const up = transmissions(losses) * transmissionTime(p, p.requestSize) + acks
   const down = arrivals(losses) * transmissionTime(p, p.replySize)
-  return [p.callRate * up, p.callRate * down]
+  return [p.arrivalRate * up, p.arrivalRate * down]
 }
 
 /** NaN where it does not apply. */
@@ -156,9 +156,11 @@ export const formulas = {
   refused: applied(() => 0),
   retryWait: applied((p, { pauses }) => theory.retryWait(lossesOf(p), pauses)),
   meanLatency: applied(meanLatency),
-  goodput: inSteadyState((p, schedule) => theory.success(lossesOf(p)) * callRate(p, schedule)),
-  requestRate: inSteadyState((p, schedule) => theory.arrivals(lossesOf(p)) * callRate(p, schedule)),
-  busyServers: inSteadyState((p, schedule) => p.executionTime.mean * executions(p, schedule) * callRate(p, schedule)),
+  throughput: inSteadyState((p, schedule) => theory.success(lossesOf(p)) * callsPerSecond(p, schedule)),
+  requestRate: inSteadyState((p, schedule) => theory.arrivals(lossesOf(p)) * callsPerSecond(p, schedule)),
+  busyServers: inSteadyState(
+    (p, schedule) => p.executionTime.mean * executions(p, schedule) * callsPerSecond(p, schedule),
+  ),
   tableSize: inSteadyState(tableSize),
   unacknowledged: applied((p, schedule) => {
     return p.semantics === 'exactly-once' && remembersAll(p, schedule) ? p.ackLoss : NaN
@@ -213,15 +215,15 @@ function meanLatency(p: Settings, schedule: Schedule): number {
 }
 
 /** Calls per second: given, or by the cycle of a closed-loop client (pause, then call, successful or not). */
-function callRate(p: Settings, schedule: Schedule): number {
-  if (isOpen(p)) return p.callRate
+function callsPerSecond(p: Settings, schedule: Schedule): number {
+  if (isOpen(p)) return p.arrivalRate
   const success = theory.success(lossesOf(p))
   // Without success there is no latency either.
   const latency = success > 0 ? meanLatency(p, schedule) : 0
   const { timeouts, pauses } = schedule
   const untilError = timesOf(timeouts, pauses).at(-1)! + timeouts.at(-1)!
   const call = success * latency + (1 - success) * untilError
-  return p.clients / (p.thinkTime.mean + call)
+  return p.clients / (p.think.mean + call)
 }
 
 /** Little's law: rate of new records times their mean life. */
@@ -231,7 +233,7 @@ function tableSize(p: Settings, schedule: Schedule): number {
   if (!isOpen(p)) return NaN
   const executed = executions(p, schedule)
   const kept = p.retention > 0 ? p.executionTime.mean + p.retention : Infinity
-  if (p.semantics === 'at-most-once') return p.callRate * executed * kept
+  if (p.semantics === 'at-most-once') return p.arrivalRate * executed * kept
   if (!remembersAll(p, schedule)) return NaN
   const losses = lossesOf(p)
   const { timeouts, pauses } = schedule
@@ -240,5 +242,5 @@ function tableSize(p: Settings, schedule: Schedule): number {
   const acknowledged = 2 * p.latency + transmissionTime(p, p.replySize) + transmissionTime(p, p.ackSize)
   // Assumes that a record does not expire while its acknowledgement is in flight.
   const life = (1 - p.ackLoss) * (answered + acknowledged) + (p.ackLoss > 0 ? p.ackLoss * kept : 0)
-  return p.callRate * executed * life
+  return p.arrivalRate * executed * life
 }

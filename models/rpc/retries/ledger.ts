@@ -79,7 +79,7 @@ export function openLedger(sim: Simulation, p: Settings, loop: Loop, network?: M
     }),
   )
   /** The metrics of the calls that succeed. */
-  const seen = { meanLatency: account.latency, p99Latency: account.latencies, goodput: account.succeeded }
+  const seen = { meanLatency: account.latency, p99Latency: account.latencies, throughput: account.succeeded }
   const successesInSlice = makeSlice(sim, p)
   const diagram = makeDiagram(sim, p)
   const unused = new FreeList<Call>()

@@ -8,9 +8,9 @@ type Given = Record<string, PlainValue>
 
 /** One caller, no losses, no queues, no randomness: request 5 ms, execution 1 ms, reply 5 ms; time-out 100 ms. */
 const plain: Given = {
-  load: 'serial',
+  load: 'closed',
   clients: 1,
-  thinkTime: 0,
+  think: 0,
   requestLoss: 0,
   replyLoss: 0,
   ackLoss: 0,
@@ -59,13 +59,13 @@ describe('a remote procedure call', () => {
   })
 
   it('waits until an outage of the server is over', () => {
-    const { meanLatency } = run({ calls: 1, thinkTime: '200ms', latency: 0, outageLength: '1s', timeout: '5s' })
+    const { meanLatency } = run({ calls: 1, think: '200ms', latency: 0, outageLength: '1s', timeout: '5s' })
     expect(meanLatency).toBeCloseTo(0.8 + 0.001, 12)
   })
 
   it('is executed more slowly, but executed, while an outage leaves some servers', () => {
     const three = { calls: 3, clients: 3, latency: 0, executionTime: '1s', timeout: '10s', servers: 3 }
-    const outage = { outageStart: '10ms', outageLength: '1000s', thinkTime: '20ms' }
+    const outage = { outageStart: '10ms', outageLength: '1000s', think: '20ms' }
     // One after the other: 1, 2 and 3 s.
     expect(run({ ...three, ...outage, outageServers: 1 })['meanLatency']).toBeCloseTo(2, 9)
     expect(run({ ...three, ...outage, outageServers: 3 })['meanLatency']).toBeCloseTo(1, 9)
@@ -73,7 +73,7 @@ describe('a remote procedure call', () => {
   })
 
   it('is lost to a full queue', () => {
-    const responses = run({ semantics: 'maybe', calls: 3, clients: 3, bandwidth: '1Mbps', queueLimit: 1 })
+    const responses = run({ semantics: 'maybe', calls: 3, clients: 3, bandwidth: '1Mbps', linkQueue: 1 })
     expect(responses['success']).toBeCloseTo(2 / 3, 12)
   })
 })
@@ -147,7 +147,7 @@ describe('a slow server', () => {
 describe('the duplicate table', () => {
   // The first call is made at t = 1 s, its request arrives at 1.005 s and is executed at 1.006 s.
   const recordSeconds = (given: Given, horizon: number) =>
-    run({ thinkTime: '1s', ...given }, horizon)['tableSize']! * horizon
+    run({ think: '1s', ...given }, horizon)['tableSize']! * horizon
 
   it('frees a record when the acknowledgement arrives', () => {
     expect(recordSeconds({ semantics: 'exactly-once' }, 1.5)).toBeCloseTo(0.011, 12)
@@ -168,7 +168,7 @@ describe('the duplicate table', () => {
 
   it('frees a record after the execution when the caller has gone on to the next call meanwhile', () => {
     // Calls at 0.2, 0.5, 0.8 and 1.1 s are given up after 0.1 s and executed for 1 s; only the first is over by 1.3 s.
-    const given = { semantics: 'at-most-once', attempts: 1, thinkTime: '200ms', executionTime: '1s' }
+    const given = { semantics: 'at-most-once', attempts: 1, think: '200ms', executionTime: '1s' }
     expect(recordSeconds(given, 1.3)).toBeCloseTo(1 + 0.795 + 0.495 + 0.195, 12)
   })
 
@@ -214,7 +214,7 @@ describe('time-outs and back-off', () => {
 })
 
 describe('the shape of the results', () => {
-  const open = { load: 'open', callRate: 100, calls: 2000, requestLoss: 0.1, backoff: 'none' }
+  const open = { load: 'open', arrivalRate: 100, calls: 2000, requestLoss: 0.1, backoff: 'none' }
 
   it('executes more often as more replies are lost, but only without a table', () => {
     const executions = (semantics: string) =>
@@ -242,12 +242,12 @@ describe('its parameters', () => {
 
   it('do not let a serial caller make infinitely many calls at one instant', () => {
     expect(problem({ latency: 0, executionTime: 0 })).toThrow(/clock would never advance/)
-    expect(problem({ latency: 0, executionTime: 0, thinkTime: '1s' })).not.toThrow()
+    expect(problem({ latency: 0, executionTime: 0, think: '1s' })).not.toThrow()
   })
 })
 
 describe('what is done against overload', () => {
-  const failing = { requestLoss: 1, backoff: 'none', callRate: 100, load: 'open' }
+  const failing = { requestLoss: 1, backoff: 'none', arrivalRate: 100, load: 'open' }
 
   it('spends the reserve of a retry budget first, and then what each call earns', () => {
     const given = { ...failing, calls: 200, attempts: 4, retryBudget: 0, budgetReserve: 50 }
@@ -262,7 +262,7 @@ describe('what is done against overload', () => {
     // A call each 100 ms or so; the server is away for the first 5 s only in the sense that it does not execute.
     const away = {
       load: 'open',
-      callRate: 20,
+      arrivalRate: 20,
       executionTime: '1ms',
       outageLength: '5s',
       attempts: 1,
@@ -277,7 +277,7 @@ describe('what is done against overload', () => {
   })
 
   it('closes a circuit breaker again when the server is back, though no call may be repeated', () => {
-    const away = { load: 'open', callRate: 20, outageLength: '5s', deadline: '1.5s', propagateDeadline: true }
+    const away = { load: 'open', arrivalRate: 20, outageLength: '5s', deadline: '1.5s', propagateDeadline: true }
     const careful = { timeout: '1s', breakerFailures: 1, breakerPause: '10ms', retryBudget: 0, budgetReserve: 0 }
     const after = { seed: '1', replication: 0, warmUp: 20, horizon: 30 }
     const { responses } = simulate(model, { parameters: { ...plain, ...away, ...careful }, ...after })
@@ -287,7 +287,7 @@ describe('what is done against overload', () => {
   it('executes nothing that is too late when deadlines travel with requests', () => {
     const overload = {
       load: 'open',
-      callRate: 400,
+      arrivalRate: 400,
       executionTime: '5ms',
       servers: 1,
       attempts: 1,
@@ -296,8 +296,8 @@ describe('what is done against overload', () => {
       latency: 0,
     }
     const [carried, ignored] = [true, false].map((propagateDeadline) => run({ ...overload, propagateDeadline }, 30))
-    expect(ignored!['goodput']).toBeLessThan(5)
-    expect(carried!['goodput']).toBeGreaterThan(30)
+    expect(ignored!['throughput']).toBeLessThan(5)
+    expect(carried!['throughput']).toBeGreaterThan(30)
     expect(carried!['wasted']).toBeLessThan(ignored!['wasted']!)
   })
 
@@ -331,7 +331,7 @@ describe('a duplicate that is overtaken by the next call', () => {
     delaySpread: 'uniform(0s, 300ms)',
     timeout: '30ms',
     attempts: 8,
-    thinkTime: '1ms',
+    think: '1ms',
     backoff: 'none',
   }
 
@@ -350,7 +350,7 @@ describe('a slice of time', () => {
   it('shows the storm after a trigger, and that a budget ends it', () => {
     const storm = {
       load: 'open',
-      callRate: 240,
+      arrivalRate: 240,
       executionTime: `${1 / 300}s`,
       servers: 1,
       latency: 0,

@@ -60,7 +60,6 @@ export default defineModel({
   source: 'Birrell and Nelson, "Implementing remote procedure calls", ACM TOCS 2(1), 1984',
   parameters,
   newer: ['waitsForDeadline', 'replicas', 'timeoutPolicy', ...classNames],
-  commonNames: { callRate: 'arrivalRate', thinkTime: 'think' },
   added: {
     like: 'none',
     errorShare: 0,
@@ -83,7 +82,7 @@ export default defineModel({
       latency: 'latency',
       delaySpread: 'jitter',
       bandwidth: 'upload',
-      queueLimit: 'queue',
+      linkQueue: 'queue',
       requestLoss: 'loss',
       replyLoss: 'loss',
       ackLoss: 'loss',
@@ -173,7 +172,7 @@ export default defineModel({
       best: 'smallest',
       doc: 'Mean number of requests per call that the server rejects as stale duplicates.',
     },
-    goodput: { unit: '1/s', best: 'largest', doc: 'Successful calls per second.' },
+    throughput: { unit: '1/s', best: 'largest', doc: 'Successful calls per second.' },
     requestRate: {
       unit: '1/s',
       best: 'none',
@@ -209,7 +208,7 @@ export default defineModel({
     ...forAnyWorkload({ ...pace, load: covered.load(pace.load), independent: callsFailAlone }),
     unbounded: [...unboundedTimes, 'p999Latency', 'queueLength'],
   },
-  seenByClients: ['success', 'goodput', 'meanLatency', 'p99Latency'],
+  seenByClients: ['success', 'throughput', 'meanLatency', 'p99Latency'],
   run: { warmUp: 20, horizon: 220, replications: 10 },
   check: parameterProblem,
   build(sim, p, network) {
@@ -283,8 +282,8 @@ export default defineModel({
 function loopOf(p: Settings, network: ModelNetwork | undefined, processes: Processes | undefined): Loop {
   return {
     isOpen: isOpen(p),
-    rate: 'callRate',
-    think: p.thinkTime,
+    rate: 'arrivalRate',
+    think: p.think,
     processOf: processes && ((client) => processes(network!.host('clients', client))),
     // An arrival at a host that is down makes no call, and so does not count towards the limit.
     arrivals: { nextFirst: true, limit: processes === undefined ? limit(p.calls) : Infinity },

@@ -24,7 +24,7 @@ function withLosses(p: Values): Settings {
 function mayShed(p: Values): boolean {
   const drops = hasNetwork(p)
     ? p['network.level'] === 'packets' || (p['network.faults'] as unknown[]).length > 0
-    : p.queueLimit > 0
+    : p.linkQueue > 0
   const expires = p.propagateDeadline && p.deadline < Infinity
   return drops || expires || p.breakerFailures > 0 || p.hedgeAfter < Infinity || p.calls > 0
 }
@@ -34,7 +34,7 @@ const ofFirstAttempts = paceOf((p: Settings) => {
   const executed = (1 - withLosses(p).requestLoss) * (1 - p.errorShare)
   const roundTrip = hasNetwork(p) ? 0 : 2 * (p.latency + p.delaySpread.mean)
   return {
-    clients: isOpen(p) ? { rate: p.callRate * executed } : closedLoop(p.clients, p.thinkTime),
+    clients: isOpen(p) ? { rate: p.arrivalRate * executed } : closedLoop(p.clients, p.think),
     demands: [{ of: 'the servers', service: p.executionTime, servers: p.replicas * limit(p.servers) }],
     latency: roundTrip + p.executionTime.mean,
     queueLimit: mayShed(p) ? undefined : Infinity,
@@ -93,7 +93,7 @@ export const pace = {
   jobTimes: (p) => (p.calls > 0 ? [] : [...ofFirstAttempts.jobTimes(p), ofTimeOuts(withLosses(p)), ...ofFaults(p)]),
   steadyRate(p) {
     if (p.calls > 0) return undefined
-    return isOpen(p) ? p.callRate : ofFirstAttempts.steadyRate(p)
+    return isOpen(p) ? p.arrivalRate : ofFirstAttempts.steadyRate(p)
   },
   patience: (p) => (mayShed(p) || p.timeoutPolicy !== 'fixed' ? 0 : Math.min(p.timeout, p.deadline)),
   scripted: (p, warmUp) => p.outageLength > 0 && p.outageStart + p.outageLength > warmUp,

@@ -42,10 +42,10 @@ const ownParameters = {
     doc: 'Call semantics. "maybe": no retries; "at-least-once": retries; "at-most-once": retries, and the server filters duplicates; "exactly-once": filters duplicates, retries without limit and acknowledges the reply.',
   }),
   load: choice(
-    ['open', 'closed', 'serial'],
-    'Workload: open-loop arrivals of calls, or closed-loop clients, each of which makes one call at a time and thinks in between. "serial" is the same as "closed".',
+    ['open', 'closed'],
+    'Workload: open-loop arrivals of calls, or closed-loop clients, each of which makes one call at a time and thinks in between.',
   ),
-  callRate: orPattern(
+  arrivalRate: orPattern(
     rate(100, 'Poisson arrival rate of calls, lambda, or a load pattern or trace; used only if load = open.'),
   ),
   clients: orPopulation(
@@ -56,7 +56,7 @@ const ownParameters = {
       { max: 10_000_000 },
     ),
   ),
-  thinkTime: durations('exponential(100ms)', 'Think time of a closed-loop client between calls.'),
+  think: durations('exponential(100ms)', 'Think time of a closed-loop client between calls.'),
   calls: count(0, 'calls', 'Number of calls after which the run ends, or unlimited.', noLimit),
   layers: count(1, 'layers', 'Number of nested retry layers, k; a call sends up to attempts^k requests.', { max: 8 }),
   requestLoss: share(0.05, 'Probability that a request is lost, p.'),
@@ -65,7 +65,7 @@ const ownParameters = {
   latency: duration('5ms', 'One-way propagation delay.'),
   delaySpread: durations('0s', 'Random extra delay of each packet (jitter), which can reorder packets.'),
   bandwidth: bandwidth('10Mbps', 'Bandwidth per direction, shared by all clients, or unlimited.', noLimit),
-  queueLimit: count(0, 'packets', 'Size of the drop-tail queue of each link, or unlimited.', noLimit),
+  linkQueue: count(0, 'packets', 'Size of the drop-tail queue of each link, or unlimited.', noLimit),
   ...sizes,
   ackSize: bytes(40, 'Size on the wire of the acknowledgement with which the client confirms a reply.'),
   timeout: duration('100ms', 'Time-out of the first attempt of a call, T0.', { above: 0, unlimited: true }),
@@ -128,11 +128,11 @@ const ownParameters = {
   hedgeCancel: boolean({ default: true, doc: 'Whether the first reply to a hedged call cancels the other request.' }),
   sliceStart: duration(
     0,
-    'Start of an extra window for measuring request rate and goodput; sweep it for a time series.',
+    'Start of an extra window for measuring request rate and throughput; sweep it for a time series.',
   ),
   sliceLength: duration(
     'unlimited',
-    'Length of an extra measurement window, in which the request rate and the goodput are reported separately (sliceRequests, sliceGoodput), for example just after an outage.',
+    'Length of an extra measurement window, in which the request rate and the throughput are reported separately (sliceRequests, sliceGoodput), for example just after an outage.',
     { above: 0 },
   ),
   errorShare: share(
@@ -233,7 +233,7 @@ export const serverCount = (p: Settings): number => Math.max(p.replicas, p.hedge
 export const recognisesDuplicates = (p: Settings): boolean => semanticsOf(p).filtersDuplicates
 
 function mayLose(p: Settings & { readonly [name: string]: unknown }): boolean {
-  if (!hasNetwork(p)) return p.requestLoss + p.replyLoss + p.queueLimit > 0
+  if (!hasNetwork(p)) return p.requestLoss + p.replyLoss + p.linkQueue > 0
   const dropsAtQueues = p['network.level'] === 'packets' && p['network.transport'] !== 'tcp'
   return messageLoss(p) > 0 || dropsAtQueues || faultsLose(p)
 }
@@ -257,14 +257,14 @@ export function parameterProblem(p: Settings): string | undefined {
   if (p.backoffCap > 0 && p.backoffCap < p.backoffBase) {
     return 'backoffCap is below backoffBase: expected 0 (no limit) or at least the first back-off.'
   }
-  for (const name of ['executionTime', 'thinkTime', 'delaySpread'] as const) {
+  for (const name of ['executionTime', 'think', 'delaySpread'] as const) {
     const mean = smallest(ofEachClass(p).map((one) => one[name].mean))
     if (!(mean >= 0)) return `${name} has mean ${mean} s: expected a distribution of durations >= 0.`
   }
   const { 'network.latency': latency, 'network.accessLatency': access } = p as { [name: string]: unknown }
   const isFree =
     latency === undefined ? p.latency === 0 && p.bandwidth === 0 : (latency as Law).mean === 0 && access === 0
-  if (!isOpen(p) && p.thinkTime.mean === 0 && (p.executionTime.mean === 0 || p.errorShare === 1) && isFree) {
+  if (!isOpen(p) && p.think.mean === 0 && (p.executionTime.mean === 0 || p.errorShare === 1) && isFree) {
     return 'calls and think times take no time, so the clock would never advance: set latency, executionTime or think above 0.'
   }
   if (p.replicas > 1 && recognisesDuplicates(p))
@@ -272,7 +272,7 @@ export function parameterProblem(p: Settings): string | undefined {
   return classProblem(p)
 }
 
-const isClosed = { load: ['closed', 'serial'] }
+const isClosed = { load: 'closed' }
 const isLimited = { semantics: ['at-least-once', 'at-most-once'] }
 const retries = [{ ...isLimited, attempts: { not: 1 } }, { semantics: 'exactly-once' }]
 
@@ -289,9 +289,9 @@ export const dependsOn = {
   maxTokens: isLimited,
   attemptCap: isLimited,
   tokenRatio: { maxTokens: { not: 'unlimited' } },
-  callRate: { load: 'open' },
+  arrivalRate: { load: 'open' },
   clients: isClosed,
-  thinkTime: isClosed,
+  think: isClosed,
   requestSize: { bandwidth: { not: 0 } },
   replySize: { bandwidth: { not: 0 } },
   ackLoss: { semantics: 'exactly-once' },
@@ -311,5 +311,5 @@ export const dependsOn = {
 
 /** Whether the clients form an open loop. */
 export function isOpen({ load }: Settings): boolean {
-  return { open: true, closed: false, serial: false }[load]
+  return { open: true, closed: false }[load]
 }

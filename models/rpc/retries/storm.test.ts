@@ -3,7 +3,7 @@ import { requestsFrom, retryFixedPoints } from './storm.ts'
 
 /** The database of the HotOS paper: 300 queries a second, one retry after 1 s. */
 const database = { serviceRate: 300, timeout: 1, retries: 1 }
-const rates = (callRate: number, timeout = 1) => retryFixedPoints({ ...database, callRate, timeout })
+const rates = (arrivalRate: number, timeout = 1) => retryFixedPoints({ ...database, arrivalRate, timeout })
 
 describe('the rates that keep themselves up', () => {
   it('are the calls alone below half of the capacity', () => {
@@ -32,7 +32,8 @@ describe('the rates that keep themselves up', () => {
   })
 
   it('reproduce themselves', () => {
-    for (const callRate of [100, 155, 200, 290])
-      for (const { rate } of rates(callRate)) expect(requestsFrom(rate, { ...database, callRate })).toBeCloseTo(rate, 6)
+    for (const arrivalRate of [100, 155, 200, 290])
+      for (const { rate } of rates(arrivalRate))
+        expect(requestsFrom(rate, { ...database, arrivalRate })).toBeCloseTo(rate, 6)
   })
 })

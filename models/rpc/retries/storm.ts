@@ -4,7 +4,7 @@ import { bisect } from '../../framework/formulas/bisection.ts'
 /** A server with exponential service times, and clients that retry unanswered requests. */
 export interface RetryingLoad {
   /** Calls per second, lambda. */
-  readonly callRate: number
+  readonly arrivalRate: number
   /** Requests per second that the server can execute, mu. */
   readonly serviceRate: number
   /** Time-out, T, s. */
@@ -30,24 +30,24 @@ const steps = 20_000
  * @source Bronson, Aghayev, Charapko, Zhu, "Metastable failures in distributed systems", HotOS 2021, section 2.1; time in an
  * M/M/1 queue: Kleinrock, Queueing Systems vol. 1 (1975), section 5.6.
  */
-export function requestsFrom(rate: number, { callRate, serviceRate, timeout, retries }: RetryingLoad): number {
+export function requestsFrom(rate: number, { arrivalRate, serviceRate, timeout, retries }: RetryingLoad): number {
   const late = rate < serviceRate ? math.exp(-(serviceRate - rate) * timeout) : 1
   let sum = 1
   let again = 1
   for (let retry = 0; retry < retries; retry++) sum += again *= late
-  return callRate * sum
+  return arrivalRate * sum
 }
 
 /** The self-sustaining request rates in ascending order, alternately stable and unstable. */
 export function retryFixedPoints(load: RetryingLoad): FixedPoint[] {
-  if (load.retries === 0) return [{ rate: load.callRate, stable: true }]
-  const most = load.callRate * (1 + load.retries)
+  if (load.retries === 0) return [{ rate: load.arrivalRate, stable: true }]
+  const most = load.arrivalRate * (1 + load.retries)
   const excess = (rate: number): number => requestsFrom(rate, load) - rate
   const points: FixedPoint[] = []
-  const step = (most - load.callRate) / steps
-  let low = load.callRate
+  const step = (most - load.arrivalRate) / steps
+  let low = load.arrivalRate
   for (let i = 1; i <= steps; i++) {
-    const high = i === steps ? most : load.callRate + i * step
+    const high = i === steps ? most : load.arrivalRate + i * step
     const before = excess(low)
     const after = excess(high)
     if (before === 0) points.push({ rate: low, stable: after < 0 })

@@ -70,7 +70,7 @@ describe('the closed forms of the model', () => {
       | 'meanLatency'
       | 'tableSize'
       | 'retryWait'
-      | 'goodput'
+      | 'throughput'
       | 'requestRate'
       | 'lateReplies',
     given: Record<string, PlainValue> = {},
@@ -89,9 +89,9 @@ describe('the closed forms of the model', () => {
   })
 
   it('do not apply when requests queue, get dropped, or meet an outage', () => {
-    expect(closedForm('success', { servers: 1, callRate: 500 })).toBeUndefined()
+    expect(closedForm('success', { servers: 1, arrivalRate: 500 })).toBeUndefined()
     expect(closedForm('success', { bandwidth: '200kbps' })).toBeUndefined()
-    expect(closedForm('success', { queueLimit: 10 })).toBeUndefined()
+    expect(closedForm('success', { linkQueue: 10 })).toBeUndefined()
     expect(closedForm('success', { outageLength: '1s' })).toBeUndefined()
   })
 
@@ -115,16 +115,16 @@ describe('the closed forms of the model', () => {
   })
 
   it('give no latency of calls that never succeed, but their rate', () => {
-    const dead = { requestLoss: 1, load: 'serial', clients: 2, thinkTime: '600ms', attempts: 2, backoff: 'none' }
+    const dead = { requestLoss: 1, load: 'closed', clients: 2, think: '600ms', attempts: 2, backoff: 'none' }
     expect(closedForm('meanLatency', dead)).toBeUndefined()
     // A cycle is the pause and two time-outs of 100 ms, and brings nothing.
-    expect(closedForm('goodput', dead)).toBe(0)
+    expect(closedForm('throughput', dead)).toBe(0)
     expect(closedForm('requestRate', dead)).toBe(0)
   })
 
   it('give averages over time for unlimited runs only', () => {
-    expect(closedForm('goodput')).toBeDefined()
-    expect(closedForm('goodput', { calls: 100 })).toBeUndefined()
+    expect(closedForm('throughput')).toBeDefined()
+    expect(closedForm('throughput', { calls: 100 })).toBeUndefined()
   })
 
   it('give the mean pause under each jitter', () => {
@@ -141,16 +141,17 @@ describe('the closed forms of the model', () => {
   it('keep a record until its acknowledgement has crossed the link, while that has time for it', () => {
     const sure = { semantics: 'exactly-once', requestLoss: 0, replyLoss: 0, ackLoss: 0, bandwidth: '100Mbps' }
     // 0.1 ms for 1250 bytes.
-    const [none, some] = [0, 1250].map((ackSize) => closedForm('tableSize', { ...sure, callRate: 0.01, ackSize }))
+    const [none, some] = [0, 1250].map((ackSize) => closedForm('tableSize', { ...sure, arrivalRate: 0.01, ackSize }))
     expect((some! - none!) / 0.01).toBeCloseTo(0.0001, 12)
-    const busy = (callRate: number) => closedForm('success', { ...sure, callRate, ackSize: 12_500, timeout: '10s' })
+    const busy = (arrivalRate: number) =>
+      closedForm('success', { ...sure, arrivalRate, ackSize: 12_500, timeout: '10s' })
     expect([busy(100), busy(1000)]).toEqual([1, undefined])
   })
 
   it("size the table by Little's law", () => {
     const given = {
       semantics: 'at-most-once',
-      callRate: 1000,
+      arrivalRate: 1000,
       servers: 0,
       bandwidth: 0,
       retention: '60s',

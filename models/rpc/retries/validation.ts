@@ -29,7 +29,7 @@ const threeAttempts = { ...twoAttempts, attempts: 3 }
 
 /** Many short calls without queues, so that only losses make time-outs run out: 11 ms if all goes well, else + 50 ms. */
 const lossy = {
-  callRate: 1000,
+  arrivalRate: 1000,
   latency: '5ms',
   bandwidth: 0,
   executionTime: 'deterministic(1ms)',
@@ -194,7 +194,7 @@ export default [
   ),
   claim('Retries multiply across layers: three layers of four attempts send 64 requests for a call that always fails.')
     .from(`${truncated}; each layer repeats all attempts of the layer below, R^k in total`)
-    .with({ ...lossy, callRate: 100, requestLoss: 1, attempts: 4, layers: 3 })
+    .with({ ...lossy, arrivalRate: 100, requestLoss: 1, attempts: 4, layers: 3 })
     .run({ warmUp: 4, horizon: 14, replications: 3 })
     .gives({ transmissions: 64, success: 0 }),
   claim('Two layers of two attempts send (1 - f^4) / (1 - f) requests, and each layer keeps its own back-off.')
@@ -225,7 +225,7 @@ export default [
     .from(
       'Renewal: a cycle is an open period T, the wait for a call, 1 / lambda, and the time-out of the probe; only the probe is sent',
     )
-    .with({ ...lossy, callRate: 100, requestLoss: 1, attempts: 4, breakerFailures: 5, breakerPause: '1s' })
+    .with({ ...lossy, arrivalRate: 100, requestLoss: 1, attempts: 4, breakerFailures: 5, breakerPause: '1s' })
     .run({ warmUp: 10, horizon: 310, replications: 10 })
     .precision(0.02)
     .gives({ transmissions: 1 / (100 * 1.05 + 1), refused: (100 * 1.05) / (100 * 1.05 + 1), success: 0 }),
@@ -247,7 +247,7 @@ export default [
     .from(
       'Dean and Barroso, "The tail at scale", CACM 56(2), 2013; P(T > t) = P(S > t) P(S > t - d) for independent servers',
     )
-    .with({ ...lossless, callRate: 100, latency: 0, executionTime: 'exponential(1s)', timeout: '1000s', hedgeAfter })
+    .with({ ...lossless, arrivalRate: 100, latency: 0, executionTime: 'exponential(1s)', timeout: '1000s', hedgeAfter })
     .run({ warmUp: 20, horizon: 420, replications: 20 })
     .tolerance({ relative: 0.005, reason: 'percentiles come from buckets up to 0.8 % wide' })
     .gives({ hedges: 0.05, meanLatency: 0.95 + 0.05 / 2, p99Latency: 3.8005, p999Latency: 4.9517 }),
@@ -267,15 +267,15 @@ export default [
     'A client with a think time of 77 ms, 1000-byte requests and 500-byte replies at 1 Mbps makes ten calls per second.',
   )
     .from('Sum: 8 ms, 5 ms of propagation, 1 ms of execution, 4 ms and 5 ms back')
-    .with({ ...lossless, ...narrow, load: 'serial', clients: 1, thinkTime: '77ms' })
+    .with({ ...lossless, ...narrow, load: 'closed', clients: 1, think: '77ms' })
     .run({ warmUp: 1.05, horizon: 11.05, replications: 3 })
     .tolerance({ relative: 1e-9, reason: 'floating-point rounding' })
-    .gives({ meanLatency: 0.023, goodput: 10 }),
+    .gives({ meanLatency: 0.023, throughput: 10 }),
   ...stormClaims,
   claim('Four replicas that share 200 calls per second at random are four M/M/1 queues.')
     .from('A Poisson process that is split at random gives Poisson processes; the M/M/1 queue')
     .with({ requestLoss: 0, replyLoss: 0, latency: 0, bandwidth: Infinity, timeout: 10, servers: 1 })
-    .with({ replicas: 4, callRate: 200, executionTime: 'exponential(10ms)' })
+    .with({ replicas: 4, arrivalRate: 200, executionTime: 'exponential(10ms)' })
     .run({ warmUp: 5, horizon: 105, replications: 10 })
     .gives({ meanLatency: 0.02 }),
   claim('On a network that loses 10 % of its messages, a call takes 1.23 requests.')
@@ -284,14 +284,14 @@ export default [
     .gives({ transmissions: 1 / 0.81, 'network.drops': 0.1 }),
   ...classClaims(
     {
-      thinkTime: 0,
+      think: 0,
       requestLoss: 0,
       replyLoss: 0,
       latency: 0,
       bandwidth: Infinity,
       timeout: 10,
       servers: 1,
-      callRate: 50,
+      arrivalRate: 50,
     },
     'executionTime',
   ),

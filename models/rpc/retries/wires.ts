@@ -35,7 +35,7 @@ export function onLinks(sim: Simulation, p: Settings): Wires {
       latency: p.latency,
       ...(isConstant(p.delaySpread, 0) ? {} : { jitter: p.delaySpread, reorder: true }),
       bandwidth: limit(p.bandwidth),
-      queueLimit: limit(p.queueLimit),
+      queueLimit: limit(p.linkQueue),
     })
     const wire: Wire = (_call, bytes, arrived, dropped) => link.send(bytes, arrived, dropped)
     return () => wire

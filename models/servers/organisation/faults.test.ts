@@ -183,7 +183,7 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
   })
 
   it('a delay adds to both messages', () => {
-    expect(run({}, '{kind: delay, by: 0.5s}', 3)['meanResponse']).toBeCloseTo(1.6, 9)
+    expect(run({}, '{kind: delay, by: 0.5s}', 3)['meanLatency']).toBeCloseTo(1.6, 9)
   })
 
   it.each(organisations)(

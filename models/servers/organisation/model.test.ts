@@ -31,8 +31,8 @@ describe('a server', () => {
     ['staged', 5, 2],
   ])('answers a lone request after its own time: %s', (organisation, response, processes) => {
     const result = run({ ...rare, organisation }, 1e6)
-    expect(result['meanResponse']).toBeCloseTo(response, 9)
-    expect(result['p99Response']).toBeCloseTo(response, 2)
+    expect(result['meanLatency']).toBeCloseTo(response, 9)
+    expect(result['p99Latency']).toBeCloseTo(response, 2)
     expect(result).toMatchObject({ meanWait: 0, rejection: 0 })
     expect(result['processes']).toBeGreaterThanOrEqual(processes)
     expect(result['processes']).toBeLessThan(processes + 0.01)
@@ -42,13 +42,13 @@ describe('a server', () => {
     // Four are let in at first, and one more whenever one is answered, at 5, 10, 15 s.
     const result = run({ ...rush, organisation: 'iterative', backlog: 3 }, 19.5)
     expect(result['throughput']).toBe(3 / 19.5)
-    expect(result['meanResponse']).toBeCloseTo(10, 2)
+    expect(result['meanLatency']).toBeCloseTo(10, 2)
   })
 
   it('computes for one request while another blocks when it is concurrent', () => {
     // Two threads on one core: both compute until 4 s and block until 7 s.
     const result = run({ ...rush, organisation: 'pool', poolSize: 2, backlog: 0 }, 7.1)
-    expect(result['meanResponse']).toBeCloseTo(7, 2)
+    expect(result['meanLatency']).toBeCloseTo(7, 2)
     expect(result['concurrency']).toBeCloseTo(2, 2)
   })
 
@@ -67,7 +67,7 @@ describe('a server', () => {
   it('makes the listener of a super-server fork one child after the other', () => {
     // Forks end at 1, 2 and 3 s, and with a core for each the children answer 5 s later.
     const listener = { ...rush, organisation: 'super-server', listener: 'dedicated', backlog: 2 }
-    expect(run({ ...listener, cores: 3 }, 8.5)['meanResponse']).toBeCloseTo(7, 2)
+    expect(run({ ...listener, cores: 3 }, 8.5)['meanLatency']).toBeCloseTo(7, 2)
   })
 
   it('refuses connections only when the backlog is full', () => {
@@ -79,14 +79,14 @@ describe('a server', () => {
     const arrivals = organisations.map((organisation) =>
       run({ organisation, spawn: 'deterministic(0s)', cores: 1000, poolSize: 1000 }, 50, 5),
     )
-    const [, perRequest, pool, superServer] = arrivals.map((responses) => responses['meanResponse'])
+    const [, perRequest, pool, superServer] = arrivals.map((responses) => responses['meanLatency'])
     expect(pool).toBe(perRequest)
     expect(superServer).toBe(perRequest)
   })
 
   it('is fastest as a pool, and slowest one request at a time, while it is busy', () => {
     const [iterative, perRequest, pool, superServer] = organisations.map(
-      (organisation) => run({ organisation, arrivalRate: 90 }, 100, 10)['meanResponse']!,
+      (organisation) => run({ organisation, arrivalRate: 90 }, 100, 10)['meanLatency']!,
     )
     expect(pool).toBeLessThan(perRequest!)
     expect(perRequest).toBeLessThan(superServer! * 1.05)
@@ -102,7 +102,7 @@ describe('a server', () => {
   })
 
   it('has no response where nothing was answered', () => {
-    expect(run({ arrivalRate: 1e-9 }, 1)).toMatchObject({ meanResponse: null, rejection: null, throughput: 0 })
+    expect(run({ arrivalRate: 1e-9 }, 1)).toMatchObject({ meanLatency: null, rejection: null, throughput: 0 })
   })
 })
 
@@ -180,7 +180,7 @@ describe('clients', () => {
 
 describe('the theory of server organisation', () => {
   it('gives the published response of an iterative server', () => {
-    expect(theory({ organisation: 'iterative', arrivalRate: 80 }).meanResponse).toBeCloseTo(0.0436, 9)
+    expect(theory({ organisation: 'iterative', arrivalRate: 80 }).meanLatency).toBeCloseTo(0.0436, 9)
   })
 
   it.each([
@@ -190,7 +190,7 @@ describe('the theory of server organisation', () => {
     [1, 11.947],
   ])('gives the published response of a thread per request that costs %d ms', (spawn, response) => {
     const p = { organisation: 'thread-per-request', arrivalRate: 80, spawn: `deterministic(${spawn}ms)` }
-    expect(theory(p).meanResponse! * 1000).toBeCloseTo(response, 3)
+    expect(theory(p).meanLatency! * 1000).toBeCloseTo(response, 3)
   })
 
   const answeredBy = (population: number, servers = 1): number =>
@@ -198,8 +198,8 @@ describe('the theory of server organisation', () => {
   const pool = { rate: 80, cpu: 0.002, blocking: 0.008, cores: 1, threads: 1, backlog: 2000 }
 
   it('solves the chain of a pool of one thread to the Pollaczek-Khinchine response', () => {
-    expect(poolEquilibrium(pool).meanResponse).toBeCloseTo(0.01 + pollaczekKhinchine(80, 0.01, 0.000068)!, 12)
-    expect(poolEquilibrium(pool).meanResponse).toBeCloseTo(0.0436, 12)
+    expect(poolEquilibrium(pool).meanLatency).toBeCloseTo(0.01 + pollaczekKhinchine(80, 0.01, 0.000068)!, 12)
+    expect(poolEquilibrium(pool).meanLatency).toBeCloseTo(0.0436, 12)
   })
 
   it('solves the chain of a pool without backlog to the product form', () => {
@@ -215,9 +215,9 @@ describe('the theory of server organisation', () => {
   })
 
   it('solves the chain of a large pool to processor sharing and a delay', () => {
-    const { meanResponse, meanWait } = poolEquilibrium({ ...pool, rate: 200, threads: 40, backlog: 20 })
+    const { meanLatency, meanWait } = poolEquilibrium({ ...pool, rate: 200, threads: 40, backlog: 20 })
     expect(meanWait).toBeLessThan(1e-9)
-    expect(meanResponse).toBeCloseTo(sharingResponse(200, 0.002, 1)! + 0.008, 9)
+    expect(meanLatency).toBeCloseTo(sharingResponse(200, 0.002, 1)! + 0.008, 9)
   })
 
   it('keeps the numbers in range far beyond capacity', () => {
@@ -233,7 +233,7 @@ describe('the theory of server organisation', () => {
     { organisation: 'super-server' },
     { organisation: 'iterative', ports: 2 },
   ])('says nothing about the response for %j', (parameters) => {
-    expect(theory(parameters).meanResponse).toBeUndefined()
+    expect(theory(parameters).meanLatency).toBeUndefined()
   })
 })
 

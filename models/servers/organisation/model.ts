@@ -36,16 +36,13 @@ import {
 import { makeServer } from './server.ts'
 import { covered, jobTimes, load, pace, slow, steadyState, withMissesByClass } from './theory.ts'
 import {
-  asLatency,
   classMetrics,
   classNames,
   classProblem,
   forAnyWorkload,
-  latenciesOf,
-  latencyMetrics,
   ofEachClass,
   unboundedTimes,
-  alsoByCommonNames,
+  withSuccess,
   withoutClasses,
 } from '../../algorithms/clients/workload-keys.ts'
 import { unbuildable } from './architectures.ts'
@@ -71,10 +68,8 @@ export default defineModel({
     'reconnectDelay',
     'success',
     'load',
-    ...Object.keys(latencyMetrics),
     ...classNames,
   ],
-  commonNames: asLatency,
   added: {
     sizing: 'fixed',
     sizingInterval: 1,
@@ -104,13 +99,12 @@ export default defineModel({
   dependsOn,
   metrics: {
     throughput: { unit: '1/s', best: 'largest', doc: 'Requests completed per second, X.' },
-    meanResponse: {
+    meanLatency: {
       unit: 's',
       failure: 'rejection',
       doc: 'Mean time from arrival to response, R, excluding requests that fail.',
     },
-    p99Response: { unit: 's', failure: 'rejection', doc: '99th percentile of the response time.', quantile: 0.99 },
-    ...latencyMetrics,
+    p99Latency: { unit: 's', failure: 'rejection', doc: '99th percentile of the response time.', quantile: 0.99 },
     meanWait: { unit: 's', doc: 'Mean time from the arrival of a connection until it is accepted.' },
     rejection: {
       unit: '1',
@@ -158,18 +152,8 @@ export default defineModel({
   },
   theory: covered.theory(
     closedForms(
-      [
-        'throughput',
-        'meanResponse',
-        'meanWait',
-        'rejection',
-        'coreUtilisation',
-        'concurrency',
-        'processes',
-        'meanLatency',
-        'success',
-      ],
-      (p: Organisation) => alsoByCommonNames(steadyState(p)),
+      ['throughput', 'meanLatency', 'meanWait', 'rejection', 'coreUtilisation', 'concurrency', 'processes', 'success'],
+      (p: Organisation) => withSuccess(steadyState(p)),
     ),
   ),
   always: (p) => (withoutLimits(p).backlog === Infinity && p.admission === 'all' ? { rejection: 0, success: 1 } : {}),
@@ -177,10 +161,10 @@ export default defineModel({
     ...forAnyWorkload<Organisation>({ ...pace, load: covered.load(load), jobTimes, slow }, withMissesByClass),
     scripted: () => false,
     patience: (p) => (p.admission === 'all' && p.synRetries === 0 && !p.lastSynWaits && !mayLose(p) ? Infinity : 0),
-    unbounded: ['meanResponse', 'p99Response', ...unboundedTimes, 'meanWait'],
+    unbounded: [...unboundedTimes, 'meanWait'],
     trials: { rejection: 'arrivals', success: 'requests.ended' },
   },
-  seenByClients: ['throughput', 'meanResponse', 'p99Response', 'rejection'],
+  seenByClients: ['throughput', 'meanLatency', 'p99Latency', 'rejection'],
   run: { warmUp: 20, horizon: 220, replications: 10 },
   check(p) {
     if (ofEachClass(p).some(({ cpu, blocking }) => cpu.mean + blocking.mean === 0))
@@ -204,11 +188,10 @@ export default defineModel({
       server.arrivals.count === 0 ? undefined : count / server.arrivals.count
     return () => ({
       ...server.seen,
-      ...latenciesOf(account),
       ...workload.responses,
       throughput: account.succeeded,
-      meanResponse: account.latency,
-      p99Response: account.latencies,
+      meanLatency: account.latency,
+      p99Latency: account.latencies,
       success: account.success,
       // In an interval of a time series, connections that have arrived before it can fail too.
       rejection: perConnection(Math.min(server.arrivals.count, server.refused.count + broken.count)),

@@ -17,7 +17,7 @@ import { whereCovered } from '../../algorithms/formulas/covered-choices.ts'
 import { ofEachClass } from '../../algorithms/clients/workload-keys.ts'
 
 type SteadyState = LongRun<
-  'throughput' | 'meanResponse' | 'meanWait' | 'rejection' | 'coreUtilisation' | 'concurrency' | 'processes'
+  'throughput' | 'meanLatency' | 'meanWait' | 'rejection' | 'coreUtilisation' | 'concurrency' | 'processes'
 >
 
 /** What is known exactly about a server. Under overload without limits it has no mean response time. */
@@ -27,11 +27,11 @@ export function steadyState(given: Organisation): SteadyState {
   // Closed-loop clients and retries are not a Poisson stream.
   if (p.clients > 0 || (repeatsSyn(p) && p.backlog < Infinity)) return {}
   const known = byArchitecture[p.organisation]?.(p, given.blocking) ?? {}
-  const { throughput, meanResponse = NaN, meanWait = NaN } = known
+  const { throughput, meanLatency = NaN, meanWait = NaN } = known
   if (throughput === undefined) return known
   const coreUtilisation = (throughput * cpuDemand(p)) / p.cores
-  if (Number.isNaN(meanResponse + meanWait)) return { ...known, coreUtilisation }
-  const concurrency = throughput * (meanResponse - meanWait)
+  if (Number.isNaN(meanLatency + meanWait)) return { ...known, coreUtilisation }
+  const concurrency = throughput * (meanLatency - meanWait)
   const { creates } = threadsOf(p)
   // A process does not exist yet while the listener forks it.
   const created = creates && { thread: concurrency, process: concurrency - throughput * p.spawn.mean }[creates]
@@ -84,7 +84,7 @@ function eventLoop(p: Organisation): SteadyState {
   const mean = p.cpu.mean + p.blocking.mean
   if (p.arrivalRate * mean >= 1) return { throughput: 1 / mean, rejection: 0, meanWait: 0 }
   const wait = pollaczekKhinchine(p.arrivalRate, mean, variance(p.cpu, p.blocking)) ?? NaN
-  return { throughput: p.arrivalRate, rejection: 0, meanWait: 0, meanResponse: wait + mean }
+  return { throughput: p.arrivalRate, rejection: 0, meanWait: 0, meanLatency: wait + mean }
 }
 
 /**
@@ -99,10 +99,10 @@ function eventLoopWithHelpers(p: Organisation, blocking: Law): SteadyState {
   const known = { throughput: p.arrivalRate, rejection: 0, meanWait: 0 }
   const loop = pollaczekKhinchine(p.arrivalRate, p.cpu.mean, p.cpu.variance)
   if (loop === undefined) return known
-  if (misses * helped === 0) return { ...known, meanResponse: loop + p.cpu.mean }
+  if (misses * helped === 0) return { ...known, meanLatency: loop + p.cpu.mean }
   if (!isExponential(blocking) || !isExponential(p.cpu)) return known
   const wait = erlangWait(misses, helped, p.poolSize) ?? NaN
-  return { ...known, meanResponse: loop + p.cpu.mean + p.missRatio * (wait + helped) }
+  return { ...known, meanLatency: loop + p.cpu.mean + p.missRatio * (wait + helped) }
 }
 
 const workers = (p: Organisation): number => threadsOf(p).connections
@@ -131,14 +131,14 @@ function daemons(p: Organisation): SteadyState {
 function unlimitedThreads(p: Organisation): SteadyState {
   const sharing = sharingResponse(p.arrivalRate, cpuDemand(p), p.cores)
   if (sharing === undefined) return {}
-  return { throughput: p.arrivalRate, meanResponse: sharing + p.blocking.mean, meanWait: 0, rejection: 0 }
+  return { throughput: p.arrivalRate, meanLatency: sharing + p.blocking.mean, meanWait: 0, rejection: 0 }
 }
 
 function onePort(p: Organisation, threads: number): SteadyState {
   const spawns = threadsOf(p).creates === 'thread' ? [p.cpu, p.spawn] : [p.cpu]
   const computing = spawns.filter((law) => !isZero(law))
   const parts = [...computing, ...(isZero(p.blocking) ? [] : [p.blocking])]
-  if (parts.length === 0) return { throughput: p.arrivalRate, meanResponse: 0, meanWait: 0, rejection: 0 }
+  if (parts.length === 0) return { throughput: p.arrivalRate, meanLatency: 0, meanWait: 0, rejection: 0 }
   const cpu = cpuDemand(p)
   const blocking = p.blocking.mean
   const cycles = (population: number): number =>
@@ -152,7 +152,7 @@ function onePort(p: Organisation, threads: number): SteadyState {
     if (p.arrivalRate >= most) return { throughput: most, rejection: 0 }
     const wait = threads === 1 ? pollaczekKhinchine(p.arrivalRate, cpu + blocking, variance(...parts)) : undefined
     if (wait !== undefined)
-      return { throughput: p.arrivalRate, meanResponse: wait + cpu + blocking, meanWait: wait, rejection: 0 }
+      return { throughput: p.arrivalRate, meanLatency: wait + cpu + blocking, meanWait: wait, rejection: 0 }
     // Only 10^-17 of the requests would see a longer queue.
     backlog = Math.ceil(40 / (1 - p.arrivalRate / most))
   }
@@ -185,7 +185,7 @@ function superServer(p: Organisation): SteadyState {
   if (wait === undefined) return { throughput, rejection: 0 }
   const known = { throughput, rejection: 0, meanWait: wait }
   return isExponential(p.spawn) || isZero(p.cpu)
-    ? { ...known, meanResponse: wait + fork + sharing + p.blocking.mean }
+    ? { ...known, meanLatency: wait + fork + sharing + p.blocking.mean }
     : known
 }
 
@@ -200,8 +200,8 @@ function chain({ arrivalRate, backlog }: Organisation, threads: number, answers:
     death: (n) => rates[Math.min(n, threads)]!,
   })
   if (queue === undefined) return {}
-  const { throughput, blocking: rejection, meanTimeInSystem: meanResponse, meanWait } = queue
-  return { throughput, rejection, meanResponse, meanWait }
+  const { throughput, blocking: rejection, meanTimeInSystem: meanLatency, meanWait } = queue
+  return { throughput, rejection, meanLatency, meanWait }
 }
 
 /** What takes long to settle. */
@@ -299,5 +299,5 @@ export function poolEquilibrium({ rate, cpu, blocking, cores, threads, backlog }
   const rejection = mean((n) => (n === room ? 1 : 0))
   const throughput = rate * (1 - rejection)
   const queued = mean((n) => Math.max(0, n - threads))
-  return { throughput, rejection, meanResponse: mean((n) => n) / throughput, meanWait: queued / throughput }
+  return { throughput, rejection, meanLatency: mean((n) => n) / throughput, meanWait: queued / throughput }
 }

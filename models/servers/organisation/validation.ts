@@ -26,24 +26,24 @@ const responses: Claim[] = [
     .from(`M/G/1, Pollaczek-Khinchine: ${kleinrock}, eq. 5.113`)
     .with({ organisation: 'iterative', arrivalRate: 80 })
     .run({ warmUp: 50, horizon: 4_050, replications: 10 })
-    .gives({ meanResponse: 0.01 + pollaczekKhinchine(80, 0.01, squares)!, concurrency: 0.8 }),
+    .gives({ meanLatency: 0.01 + pollaczekKhinchine(80, 0.01, squares)!, concurrency: 0.8 }),
   claim('Less variable work shortens the queue of an iterative server, and only that.')
     .from(`M/G/1, Pollaczek-Khinchine: ${kleinrock}, eq. 5.113`)
     .with({ organisation: 'iterative', arrivalRate: 80, cpu: 'deterministic(2ms)', blocking: 'erlang(4, 8ms)' })
     .run({ warmUp: 50, horizon: 1_550, replications: 10 })
-    .gives({ meanResponse: 0.01 + pollaczekKhinchine(80, 0.01, (blocking * blocking) / 4)! }),
+    .gives({ meanLatency: 0.01 + pollaczekKhinchine(80, 0.01, (blocking * blocking) / 4)! }),
   claim('At 70 % load an iterative server that never blocks has a p99 response time of 15.4 service times.')
     .from(`M/M/1: ${kleinrock}, section 5.6: ln(100) / (mu - lambda)`)
     .with({ organisation: 'iterative', arrivalRate: 70, cpu: 'exponential(10ms)', blocking: '0s' })
     .run({ warmUp: 10, horizon: 810, replications: 10 })
-    .gives({ p99Response: 0.1535057 }),
+    .gives({ p99Latency: 0.1535057 }),
   ...[0, 0.1, 0.64, 1].map((spawn) =>
     claim(`A thread per request that takes ${spawn} ms to create serves 80 requests per second on one core.`)
       .from(`M/G/1 processor sharing with demand spawn + C, then a delay B: ${bcmp}`)
       .with({ organisation: 'thread-per-request', arrivalRate: 80, spawn: `deterministic(${spawn}ms)` })
       .run({ warmUp: 10, horizon: 260, replications: 10 })
       .gives({
-        meanResponse: sharingResponse(80, cpu + spawn / 1000, 1)! + blocking,
+        meanLatency: sharingResponse(80, cpu + spawn / 1000, 1)! + blocking,
         coreUtilisation: 80 * (cpu + spawn / 1000),
       }),
   ),
@@ -51,24 +51,24 @@ const responses: Claim[] = [
     .from(sharing)
     .with({ organisation: 'thread-per-request', arrivalRate: 900, cores: 3, cpu: 'hyperexponential(2ms, 3)' })
     .run({ warmUp: 10, horizon: 160, replications: 10 })
-    .gives({ meanResponse: sharingResponse(900, 0.00264, 3)! + blocking }),
+    .gives({ meanLatency: sharingResponse(900, 0.00264, 3)! + blocking }),
   claim('A pool that only computes is an M/M/2 queue on two cores, however many threads share them.')
     .from(`Erlang C: ${kleinrock}, section 3.5`)
     .with({ organisation: 'pool', poolSize: 16, cores: 2, arrivalRate: 700, blocking: 'deterministic(0s)' })
     .run({ warmUp: 5, horizon: 155, replications: 10 })
-    .gives({ meanResponse: sharingResponse(700, cpu, 2)!, coreUtilisation: 0.7 }),
+    .gives({ meanLatency: sharingResponse(700, cpu, 2)!, coreUtilisation: 0.7 }),
   claim('Four threads that compute and block on one core are a Markov chain of requests and computing threads.')
     .from('Quasi-birth-death chain: Neuts, Matrix-Geometric Solutions in Stochastic Models (1981), chapter 3')
     .with({ organisation: 'pool', poolSize: 4, arrivalRate: 240 })
     .run({ warmUp: 10, horizon: 310, replications: 10 })
-    .gives(pick(poolEquilibrium({ rate: 240, cpu, blocking, cores: 1, threads: 4, backlog: 200 }), ['meanResponse'])),
+    .gives(pick(poolEquilibrium({ rate: 240, cpu, blocking, cores: 1, threads: 4, backlog: 200 }), ['meanLatency'])),
   claim('A super-server with a core of its own is an M/M/1 listener in tandem with its children.')
     .from(`Burke, Operations Research 4(6), 1956; ${sharing}`)
     .with({ ...inetd, ports: 5, arrivalRate: 300, spawn: 'exponential(2ms)', cpu: 'gamma(2, 1ms)' })
     .run({ warmUp: 10, horizon: 310, replications: 10 })
     .gives({
       meanWait: 0.6 * (0.002 / 0.4),
-      meanResponse: 0.002 / 0.4 + sharingResponse(300, cpu, 1)! + blocking,
+      meanLatency: 0.002 / 0.4 + sharingResponse(300, cpu, 1)! + blocking,
       processes: 1 + 300 * (sharingResponse(300, cpu, 1)! + blocking),
     }),
 ]
@@ -93,7 +93,7 @@ const limited: Claim[] = [
     .gives(
       pick(poolEquilibrium({ rate: 150, cpu, blocking, cores: 1, threads: 1, backlog: 20 }), [
         'throughput',
-        'meanResponse',
+        'meanLatency',
         'rejection',
       ]),
     ),
@@ -179,7 +179,7 @@ export default [
     )
     .with({ organisation: 'event-driven', arrivalRate: 80 })
     .run({ warmUp: 20, horizon: 620, replications: 20 })
-    .gives({ meanResponse: 0.0436, meanWait: 0 }),
+    .gives({ meanLatency: 0.0436, meanWait: 0 }),
   claim('An event loop that blocks for one request in five stalls all other requests meanwhile.')
     .from(
       'Pollaczek and Khinchine: Kleinrock, Queueing Systems vol. 1 (1975), eq. 5.113, for a service of C, or C + B with probability m',
@@ -187,13 +187,13 @@ export default [
     .with({ organisation: 'event-driven', arrivalRate: 200, missRatio: 0.2 })
     .run({ warmUp: 20, horizon: 420, replications: 20 })
     // E[S] = 3.6 ms; E[S^2] = 2 C^2 + 2 m C B + 2 m B^2.
-    .gives({ meanResponse: 0.0036 + (200 * (8 + 0.4 * 16 + 0.4 * 64) * 1e-6) / (2 * (1 - 0.72)) }),
+    .gives({ meanLatency: 0.0036 + (200 * (8 + 0.4 * 16 + 0.4 * 64) * 1e-6) / (2 * (1 - 0.72)) }),
   claim('With helpers for blocking I/O, the loop is an M/M/1 queue and cache misses continue to an M/M/2 queue.')
     .from('Burke, Operations Research 4(6), 1956; Kleinrock, Queueing Systems vol. 1 (1975), sections 3.2 and 3.5')
     .with({ organisation: 'event-driven-helpers', arrivalRate: 300, missRatio: 0.2, poolSize: 2 })
     .run({ warmUp: 20, horizon: 220, replications: 20 })
     // The helpers have 0.48 Erlang: M/M/2 takes B / (1 - (a / 2)^2).
-    .gives({ meanResponse: 0.002 / (1 - 0.6) + (0.2 * 0.008) / (1 - 0.24 * 0.24), blockedThreads: 0.48 }),
+    .gives({ meanLatency: 0.002 / (1 - 0.6) + (0.2 * 0.008) / (1 - 0.24 * 0.24), blockedThreads: 0.48 }),
   claim('At 1000 requests per second, 15 % of which block for 20 ms, the second stage keeps 3 threads busy on average.')
     .from('Welsh, Culler, Brewer, SOSP 2001, section 4.2; Little, Operations Research 9 (1961)')
     .with({ ...seda, missRatio: 0.15 })
@@ -236,7 +236,7 @@ export default [
     .run({ warmUp: 100, horizon: 4100, replications: 10 })
     .gives({
       meanWait: pollaczekKhinchine(8, 0.09, squares)!,
-      meanResponse: pollaczekKhinchine(8, 0.09, squares)! + 0.09 + 0.02,
+      meanLatency: pollaczekKhinchine(8, 0.09, squares)! + 0.09 + 0.02,
     }),
   claim('Replies of 100 kB that load a bottleneck of 10 Mbit/s to a half take twice their 80 ms.')
     .from(`Flows share the link as jobs share a processor. ${sharing}`)
@@ -251,7 +251,7 @@ export default [
     .with({ 'network.topology': 'dumbbell', 'network.linkLatency': '10ms', 'network.linkBandwidth': '10Mbps' })
     .with({ 'network.clients.place': 'left', 'network.server.place': 'right' })
     .run({ warmUp: 100, horizon: 3100, replications: 10 })
-    .gives({ meanResponse: cpu / (1 - 6.25 * cpu) + 0.16 + 0.02, 'network.maxUtilisation': 0.5 }),
+    .gives({ meanLatency: cpu / (1 - 6.25 * cpu) + 0.16 + 0.02, 'network.maxUtilisation': 0.5 }),
   ...classClaims({ think: 0, organisation: 'iterative', arrivalRate: 50, blocking: 0 }, 'cpu'),
   ...claimsOfProgram('sockets'),
 ]

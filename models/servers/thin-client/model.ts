@@ -26,7 +26,7 @@ export default defineModel({
       success: 'success',
       doc: 'Mean time from requesting a screen update until it is fully displayed.',
     },
-    p99Response: { unit: 's', success: 'success', doc: '99th percentile of the response time.', quantile: 0.99 },
+    p99Latency: { unit: 's', success: 'success', doc: '99th percentile of the response time.', quantile: 0.99 },
     drawingTime: { unit: 's', doc: 'Mean network time to deliver a screen update.' },
     serverTime: { unit: 's', doc: 'Mean time that an update spends in the application and its back ends.' },
     throughput: { unit: '1/s', best: 'largest', doc: 'Screen updates displayed per second.' },
@@ -81,7 +81,7 @@ export default defineModel({
 
     return () => ({
       response: clients.seen.meanLatency,
-      p99Response: clients.seen.p99Latency,
+      p99Latency: clients.seen.p99Latency,
       drawingTime: drawn.mean,
       serverTime: served.mean,
       throughput: clients.seen.throughput,

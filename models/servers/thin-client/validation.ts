@@ -88,7 +88,7 @@ export default [
     .from('M/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 5.6: the time in system is exponential')
     .with({ ...editorAlone, load: 'open', arrivalRate: '50/s' })
     .run(short)
-    .gives({ p99Response: 0.02 * math.ln(100) }),
+    .gives({ p99Latency: 0.02 * math.ln(100) }),
   faulty('With a quota of one update, a flooding client slows the others by a factor of only 1.7.')
     .from(`${bcmp}: S / (1 - rho) x (1 + fraction of time that its update is in the system)`)
     .with({ quota: 1 })

@@ -24,7 +24,7 @@ describe('a thread pool', () => {
     // Cycle of 1 + 3 + 4 s: answers at 8, 16, ..., 80 s.
     expect(run({ ...fixed, clients: 1, threads: 1 }, 81, 1)).toMatchObject({
       throughput: 10 / 80,
-      meanResponse: 4,
+      meanLatency: 4,
       meanThreadWait: 0,
       busyThreads: 0.5,
       coreUtilisation: 1 / 8,
@@ -34,7 +34,7 @@ describe('a thread pool', () => {
   it('computes with one thread while another blocks', () => {
     // Both requests at 4 s: threads compute in 4-5 and 5-6 and block until 8 and 9, one second apart ever after.
     const result = run({ ...fixed, clients: 2, threads: 2 }, 48, 16)
-    expect(result).toMatchObject({ meanResponse: 4, coreUtilisation: 2 / 8, runQueueLength: 0, throughput: 2 / 8 })
+    expect(result).toMatchObject({ meanLatency: 4, coreUtilisation: 2 / 8, runQueueLength: 0, throughput: 2 / 8 })
   })
 
   it('makes a request wait for a thread while all of them block', () => {
@@ -42,14 +42,14 @@ describe('a thread pool', () => {
     expect(run({ ...fixed, clients: 2, threads: 1 }, 11)).toMatchObject({
       meanThreadWait: 2,
       waitProbability: 0.5,
-      meanResponse: 4,
+      meanLatency: 4,
     })
-    expect(run({ ...fixed, clients: 2, threads: 1 }, 12.5)).toMatchObject({ meanResponse: 6 })
+    expect(run({ ...fixed, clients: 2, threads: 1 }, 12.5)).toMatchObject({ meanLatency: 6 })
   })
 
   it('goes through computing and blocking once per stage', () => {
     expect(run({ ...fixed, clients: 1, threads: 1, stages: 3 }, 17)).toMatchObject({
-      meanResponse: 12,
+      meanLatency: 12,
       busyThreads: 12 / 17,
     })
   })
@@ -62,24 +62,24 @@ describe('a thread pool', () => {
   it('serves in order of arrival without a quantum, and in turns with one', () => {
     const two = { ...pureCpu, cpu: 'deterministic(2s)', clients: 2, threads: 2 }
     // Both start at 4 s. In order: 2 and 4 s. In turns of 1 s: A B A B, so 3 and 4 s.
-    expect(run(two, 9)['meanResponse']).toBe(3)
-    expect(run({ ...two, quantum: '1s' }, 9)['meanResponse']).toBe(3.5)
-    expect(run({ ...two, quantum: '2s' }, 9)['meanResponse']).toBe(3)
+    expect(run(two, 9)['meanLatency']).toBe(3)
+    expect(run({ ...two, quantum: '1s' }, 9)['meanLatency']).toBe(3.5)
+    expect(run({ ...two, quantum: '2s' }, 9)['meanLatency']).toBe(3)
   })
 
   it('pays for a switch whenever a core takes another thread, and only then', () => {
     const two = { ...pureCpu, cpu: 'deterministic(2s)', clients: 2, threads: 2, contextSwitch: '0.5s' }
     // A: 4-6.5, B: 6.5-9; in turns of 1 s: A -5.5, B -7, A -8.5, B -10.
-    expect(run(two, 9.5)).toMatchObject({ meanResponse: (2.5 + 5) / 2, switchesPerRequest: 1 })
-    expect(run({ ...two, quantum: '1s' }, 10.25)).toMatchObject({ meanResponse: (4.5 + 6) / 2, switchesPerRequest: 2 })
+    expect(run(two, 9.5)).toMatchObject({ meanLatency: (2.5 + 5) / 2, switchesPerRequest: 1 })
+    expect(run({ ...two, quantum: '1s' }, 10.25)).toMatchObject({ meanLatency: (4.5 + 6) / 2, switchesPerRequest: 2 })
     // Alone on its core a thread keeps it through its slices.
-    expect(run({ ...two, clients: 1, quantum: '0.25s' }, 9)).toMatchObject({ meanResponse: 2.5, switchesPerRequest: 1 })
+    expect(run({ ...two, clients: 1, quantum: '0.25s' }, 9)).toMatchObject({ meanLatency: 2.5, switchesPerRequest: 1 })
   })
 
   it('charges a crowded run queue for each thread that is left in it', () => {
     // Three at 4 s: A finds nobody waiting and pays 0, B leaves one behind and pays 0.5 s, C none.
     const three = { ...pureCpu, clients: 3, threads: 3, crowding: '0.5s' }
-    expect(run(three, 7.75)).toMatchObject({ meanResponse: (1 + 2.5 + 3.5) / 3, switchOverhead: 0.5 / 7.75 })
+    expect(run(three, 7.75)).toMatchObject({ meanLatency: (1 + 2.5 + 3.5) / 3, switchOverhead: 0.5 / 7.75 })
   })
 
   it('never moves threads about while there is a core for each', () => {
@@ -125,23 +125,23 @@ describe('a thread pool', () => {
   it('adds nothing to a switch for threads whose working sets the caches hold', () => {
     const three = { ...pureCpu, clients: 3, threads: 3, crowding: '0.5s' }
     expect(run({ ...three, tolerated: 1 }, 7.75)['switchOverhead']).toBe(0)
-    expect(run({ ...three, tolerated: 1 }, 7.75)['meanResponse']).toBe(2)
+    expect(run({ ...three, tolerated: 1 }, 7.75)['meanLatency']).toBe(2)
   })
 
   it('slows threads on busy cores down by each other core that is busy when they begin', () => {
     // A begins alone at 4 s, B beside it: 1 and 1.5 s.
     const two = { ...pureCpu, clients: 2, threads: 2, cores: 2, interference: 0.5 }
-    expect(run(two, 6)['meanResponse']).toBe(1.25)
-    expect(run({ ...two, cores: 1 }, 6.5)['meanResponse']).toBe(1.5)
+    expect(run(two, 6)['meanLatency']).toBe(1.25)
+    expect(run({ ...two, cores: 1 }, 6.5)['meanLatency']).toBe(1.5)
   })
 
   it('creates a thread for a request that finds none idle, and keeps it for a while', () => {
     const one = { ...fixed, clients: 1, threads: 3, creation: '0.5s' }
     // Cycles of 4 s idle and 4.5 s of service, unless the thread is still there.
-    expect(run({ ...one, keepAlive: 0 }, 30)).toMatchObject({ meanResponse: 4.5, creationsPerRequest: 4 / 3 })
+    expect(run({ ...one, keepAlive: 0 }, 30)).toMatchObject({ meanLatency: 4.5, creationsPerRequest: 4 / 3 })
     expect(run({ ...one, keepAlive: '5s' }, 30)['creationsPerRequest']).toBe(1 / 3)
-    expect(run({ ...one, keepAlive: '3s' }, 30)['meanResponse']).toBe(4.5)
-    expect(run(one, 30)).toMatchObject({ meanResponse: 4, creationsPerRequest: 0, liveThreads: 3 })
+    expect(run({ ...one, keepAlive: '3s' }, 30)['meanLatency']).toBe(4.5)
+    expect(run(one, 30)).toMatchObject({ meanLatency: 4, creationsPerRequest: 0, liveThreads: 3 })
   })
 
   it('ends the thread alone that nobody has needed for so long', () => {
@@ -168,12 +168,12 @@ describe('a thread pool', () => {
 
   it('gives pools of different sizes the same requests', () => {
     const roomy = { load: 'open', arrivalRate: 50, threads: 200, cores: 200 }
-    expect(run({ ...roomy, threads: 100, cores: 100 }, 50)['meanResponse']).toBe(run(roomy, 50)['meanResponse'])
+    expect(run({ ...roomy, threads: 100, cores: 100 }, 50)['meanLatency']).toBe(run(roomy, 50)['meanLatency'])
   })
 
   it('has no response where nothing was answered', () => {
     expect(run({ load: 'open', arrivalRate: 1e-9 }, 1)).toMatchObject({
-      meanResponse: null,
+      meanLatency: null,
       rejection: null,
       throughput: 0,
     })
@@ -214,7 +214,7 @@ describe('the server of the SEDA paper', () => {
 
   it('does not with events, whose latency grows in proportion to the tasks instead', () => {
     expect(events(1_000_000).throughput).toBe(events(64).throughput)
-    expect(events(1_000_000).meanResponse! / events(1000).meanResponse!).toBeCloseTo(1000, 9)
+    expect(events(1_000_000).meanLatency! / events(1000).meanLatency!).toBeCloseTo(1000, 9)
   })
 
   it('is simulated as it is calculated', () => {
@@ -248,7 +248,7 @@ describe('the theory of the thread pool', () => {
     const four = { load: 'open', threads: 4, cores: 4, cpu: 'exponential(1s)', blocking: 'deterministic(0s)' }
     const limited = theory({ ...four, arrivalRate: 3.6, queueLimit: 16 })
     expect(limited.rejection).toBeCloseTo(0.016805, 6)
-    expect(limited.meanResponse).toBeCloseTo(2.195, 4)
+    expect(limited.meanLatency).toBeCloseTo(2.195, 4)
     expect(theory({ ...four, arrivalRate: 3.2 }).meanThreadWait).toBeCloseTo(0.74554, 5)
   })
 
@@ -280,7 +280,7 @@ describe('the theory of the thread pool', () => {
     const loss = theory({ ...open, queueLimit: 0 })
     expect(loss.rejection).toBeCloseTo(erlangB(3, 1.5), 12)
     // A queue that is hardly ever full is as good as none.
-    expect(theory({ ...open, queueLimit: 200 }).meanResponse).toBeCloseTo(theory(open).meanResponse!, 9)
+    expect(theory({ ...open, queueLimit: 200 }).meanLatency).toBeCloseTo(theory(open).meanLatency!, 9)
   })
 
   it.each([
@@ -290,7 +290,7 @@ describe('the theory of the thread pool', () => {
     { cpu: 'deterministic(1ms)' },
     { load: 'open', arrivalRate: 10, queueLimit: 3 },
   ])('says nothing about the response for %j', (parameters) => {
-    expect(theory(parameters).meanResponse).toBeUndefined()
+    expect(theory(parameters).meanLatency).toBeUndefined()
   })
 })
 

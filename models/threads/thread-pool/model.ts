@@ -21,17 +21,14 @@ import { isOpen, parameters, type ThreadPool } from './parameters.ts'
 import { Pool } from './pool.ts'
 import { covered, offeredLoad, openQueues, pace, patience, steadyState, tippingPoint } from './theory.ts'
 import {
-  asLatency,
   averaged,
   classMetrics,
   classNames,
   classProblem,
   forAnyWorkload,
-  latenciesOf,
-  latencyMetrics,
   ofEachClass,
   unboundedTimes,
-  alsoByCommonNames,
+  withSuccess,
   withoutClasses,
 } from '../../algorithms/clients/workload-keys.ts'
 import { requestMetrics } from '../../framework/metrics/account.ts'
@@ -42,8 +39,7 @@ export default defineModel({
   source:
     'Gunther, Analyzing Computer System Performance with Perl::PDQ (2011); Kleinrock, Queueing Systems (1975, 1976)',
   parameters,
-  newer: ['admission', 'preemptionCost', 'success', ...Object.keys(latencyMetrics), ...classNames],
-  commonNames: asLatency,
+  newer: ['admission', 'preemptionCost', 'success', ...classNames],
   added: {
     discipline: 'fifo',
     sizing: 'fixed',
@@ -72,13 +68,12 @@ export default defineModel({
   },
   metrics: {
     throughput: { unit: '1/s', doc: 'Requests completed per second, X.', best: 'largest' },
-    meanResponse: {
+    meanLatency: {
       unit: 's',
       failure: 'rejection',
       doc: 'Mean time from sending a request to its response, R, excluding rejections.',
     },
-    p99Response: { unit: 's', failure: 'rejection', doc: '99th percentile of the response time.', quantile: 0.99 },
-    ...latencyMetrics,
+    p99Latency: { unit: 's', failure: 'rejection', doc: '99th percentile of the response time.', quantile: 0.99 },
     meanThreadWait: { unit: 's', doc: 'Mean time that a request waits for a thread.' },
     waitProbability: {
       unit: '1',
@@ -117,16 +112,15 @@ export default defineModel({
     closedForms(
       [
         'throughput',
-        'meanResponse',
+        'meanLatency',
         'meanThreadWait',
         'waitProbability',
         'rejection',
         'coreUtilisation',
         'knee',
-        'meanLatency',
         'success',
       ],
-      (p: ThreadPool) => alsoByCommonNames(steadyState(p)),
+      (p: ThreadPool) => withSuccess(steadyState(p)),
     ),
   ),
   always: (p) => ({
@@ -141,7 +135,7 @@ export default defineModel({
       load: covered.load((p) => offeredLoad(p) ?? pace.load(p)),
       queues: openQueues,
     }),
-    unbounded: ['meanResponse', 'p99Response', ...unboundedTimes, 'meanThreadWait', 'queueLength'],
+    unbounded: [...unboundedTimes, 'meanThreadWait', 'queueLength'],
     scripted: () => false,
     patience,
     trials: { rejection: 'arrivals', success: 'requests.ended', switchOverhead: 'arrivals' },
@@ -155,7 +149,7 @@ export default defineModel({
       },
     ],
   },
-  seenByClients: ['throughput', 'meanResponse', 'p99Response', 'rejection'],
+  seenByClients: ['throughput', 'meanLatency', 'p99Latency', 'rejection'],
   run: { warmUp: 20, horizon: 120, replications: 10 },
   check,
   build(sim, p) {
@@ -171,7 +165,6 @@ export default defineModel({
     const perRequest = (count: number): number => count / (seen.throughput.count || NaN)
     return () => ({
       ...seen,
-      ...latenciesOf(workload.account),
       ...workload.responses,
       success: workload.account.success,
       rejection: pool.refused.count / pool.arrivals.count,

@@ -14,7 +14,7 @@ import { whereCovered } from '../../algorithms/formulas/covered-choices.ts'
 const LARGEST_CHAIN = 256
 
 type SteadyState = LongRun<
-  'throughput' | 'meanResponse' | 'meanThreadWait' | 'waitProbability' | 'rejection' | 'coreUtilisation' | 'knee'
+  'throughput' | 'meanLatency' | 'meanThreadWait' | 'waitProbability' | 'rejection' | 'coreUtilisation' | 'knee'
 >
 
 /** The choices that the formulas and the offered load take into account. */
@@ -193,7 +193,7 @@ function saturated({ clients, threads }: ThreadPool, throughput: number): Steady
   const queued = Math.max(0, clients - threads)
   return {
     throughput,
-    meanResponse: clients / throughput,
+    meanLatency: clients / throughput,
     meanThreadWait: queued / throughput,
     waitProbability: queued > 0 ? 1 : 0,
     rejection: 0,
@@ -237,8 +237,8 @@ function neverQueues(p: ThreadPool): SteadyState | undefined {
   if (inside === undefined) return undefined
   if (isOpen(p)) return chain(p, inside)
   const throughput = networkThroughput(p, p.clients, p.think.mean)
-  const meanResponse = p.clients / throughput - p.think.mean
-  return { throughput, meanResponse, meanThreadWait: 0, waitProbability: 0, rejection: 0 }
+  const meanLatency = p.clients / throughput - p.think.mean
+  return { throughput, meanLatency, meanThreadWait: 0, waitProbability: 0, rejection: 0 }
 }
 
 /**
@@ -258,7 +258,7 @@ function singleServer(p: ThreadPool): SteadyState | undefined {
   const mean = cpuDemand(p) + blockingDemand(p)
   const wait = pollaczekKhinchine(p.arrivalRate, mean, p.stages * (p.cpu.variance + p.blocking.variance))
   if (wait === undefined) return undefined
-  const known = { throughput: p.arrivalRate, meanResponse: wait + mean, rejection: 0 }
+  const known = { throughput: p.arrivalRate, meanLatency: wait + mean, rejection: 0 }
   return p.threads > 1 ? known : { ...known, meanThreadWait: wait, waitProbability: p.arrivalRate * mean }
 }
 
@@ -297,5 +297,5 @@ function chain(p: ThreadPool, death: (n: number) => number): SteadyState {
   })
   if (queue === undefined) return {}
   const { throughput, meanTimeInSystem, meanWait, waitProbability, blocking } = queue
-  return { throughput, meanResponse: meanTimeInSystem, meanThreadWait: meanWait, waitProbability, rejection: blocking }
+  return { throughput, meanLatency: meanTimeInSystem, meanThreadWait: meanWait, waitProbability, rejection: blocking }
 }

@@ -29,7 +29,7 @@ const waiting = erlangC(4, offered)!
 /** M/M/c/K at service rate 1. */
 const refusing = (room: number, rate: number, servers: number) => {
   const queue = queueEquilibrium({ servers, room, birth: () => rate, death: (n) => Math.min(n, servers) })!
-  return { rejection: queue.blocking, throughput: queue.throughput, meanResponse: queue.meanTimeInSystem }
+  return { rejection: queue.blocking, throughput: queue.throughput, meanLatency: queue.meanTimeInSystem }
 }
 
 const open: Claim[] = [
@@ -40,7 +40,7 @@ const open: Claim[] = [
     .gives({
       waitProbability: waiting,
       meanThreadWait: waiting / (4 - offered),
-      meanResponse: 1 + waiting / (4 - offered),
+      meanLatency: 1 + waiting / (4 - offered),
       queueLength: (offered * waiting) / (4 - offered),
       coreUtilisation: 0.8,
     }),
@@ -48,7 +48,7 @@ const open: Claim[] = [
     .from(`M/M/1: ${kleinrock}, section 5.6: ln(100) / (mu - lambda)`)
     .with(mmc(1, 0.7, 'exponential(1s)'))
     .run({ warmUp: 500, horizon: 40_500, replications: 20 })
-    .gives({ p99Response: 15.35057 }),
+    .gives({ p99Latency: 15.35057 }),
   claim(
     'Customers of a bookstore with four tills, 40 an hour at 4 minutes each, wait 1.14 minutes and leave after 5.14.',
   )
@@ -56,12 +56,12 @@ const open: Claim[] = [
     .with(mmc(4, 40 / 3600, 'exponential(240s)'))
     .run({ warmUp: 100_000, horizon: 10_100_000, replications: 10 })
     .tolerance({ relative: 0.002, reason: 'printed with three digits' })
-    .gives({ meanResponse: 5.14 * 60 }),
+    .gives({ meanLatency: 5.14 * 60 }),
   claim('A queue limit of 16 makes the four threads an M/M/4/20 queue.')
     .from(`${kleinrock}, chapter 3`)
     .with({ ...mmc(4, 3.6, 'exponential(1s)'), queueLimit: 16 })
     .run({ warmUp: 500, horizon: 40_500, replications: 10 })
-    .gives({ throughput: refusing(20, 3.6, 4).throughput, meanResponse: refusing(20, 3.6, 4).meanResponse }),
+    .gives({ throughput: refusing(20, 3.6, 4).throughput, meanLatency: refusing(20, 3.6, 4).meanLatency }),
   claim('An overloaded M/M/1/10 queue rejects a fifth of its arrivals.')
     .from(`${kleinrock}, section 3.6`)
     .with({ ...mmc(1, 1.2, 'exponential(1s)'), queueLimit: 9 })
@@ -71,12 +71,12 @@ const open: Claim[] = [
     .from('Erlang B and its insensitivity (Sevastyanov, Theory of Probability and its Applications 2, 1957)')
     .with({ ...poisson(10, 10), cpu: 'deterministic(500ms)', blocking: 'hyperexponential(500ms, 2)', queueLimit: 0 })
     .run({ warmUp: 100, horizon: 6_100, replications: 10 })
-    .gives({ rejection: erlangB(10, 10), meanResponse: 1, busyThreads: 10 * (1 - erlangB(10, 10)), liveThreads: 10 }),
+    .gives({ rejection: erlangB(10, 10), meanLatency: 1, busyThreads: 10 * (1 - erlangB(10, 10)), liveThreads: 10 }),
   claim('Queries that block 20 ms and arrive at 150 per second keep 3 threads busy.')
     .from("Welsh, Culler, Brewer, SEDA, SOSP 2001, the thread controller example; Little's law")
     .with({ ...poisson(64, 150), cpu: 'deterministic(0s)', blocking: 'deterministic(20ms)' })
     .run({ warmUp: 1, horizon: 301, replications: 10 })
-    .gives({ busyThreads: 3, meanResponse: 0.02, throughput: 150 }),
+    .gives({ busyThreads: 3, meanLatency: 0.02, throughput: 150 }),
   ...[laws.deterministic(1), laws.erlang(4, 1)].map((law) => pk(law.toString(), 0.8, law.variance, 240_000)),
   pk('hyperexponential(1, 2)', 0.5, laws.hyperexponential(1, 2).variance, 600_000),
   claim('A single thread is an M/G/1 server whose service is computing plus blocking, however many cores there are.')
@@ -84,7 +84,7 @@ const open: Claim[] = [
     .with({ ...poisson(1, 60), ...usual, cores: 4, contextSwitch: '1ms' })
     .run({ warmUp: 10, horizon: 1_210, replications: 10 })
     .gives({
-      meanResponse: 0.01 + pollaczekKhinchine(60, 0.01, 0.002 * 0.002 + 0.008 * 0.008)!,
+      meanLatency: 0.01 + pollaczekKhinchine(60, 0.01, 0.002 * 0.002 + 0.008 * 0.008)!,
       coreUtilisation: 0.03,
     }),
 ]
@@ -96,7 +96,7 @@ function pk(cpu: string, arrivalRate: number, variance: number, horizon: number)
     .from(`Pollaczek-Khinchine: ${kleinrock}, eq. 5.113`)
     .with(mmc(1, arrivalRate, cpu))
     .run({ warmUp: 1_000, horizon, replications: 10 })
-    .gives({ meanResponse: 1 + pollaczekKhinchine(arrivalRate, 1, variance)! })
+    .gives({ meanLatency: 1 + pollaczekKhinchine(arrivalRate, 1, variance)! })
 }
 
 /** Clients with a thread each. */
@@ -114,7 +114,7 @@ const repaired = (population: number, delay: number, service: number, servers: n
       ...noBlocking,
     })
     .run({ warmUp: horizon / 20, horizon, replications: 10 })
-    .gives({ throughput: terminalThroughput(terminals), meanResponse: terminalResponse(terminals) })
+    .gives({ throughput: terminalThroughput(terminals), meanLatency: terminalResponse(terminals) })
 }
 
 const closed: Claim[] = [
@@ -137,7 +137,7 @@ const closed: Claim[] = [
     .from('Asymptotic bounds: Denning and Buzen, Computing Surveys 10(3), 1978')
     .with({ clients: 100, think: 'exponential(1s)', threads: 100, cores: 1, cpu: 'exponential(50ms)', ...noBlocking })
     .run({ warmUp: 50, horizon: 2_050, replications: 10 })
-    .gives({ throughput: 20, meanResponse: 100 * 0.05 - 1, coreUtilisation: 1, runQueueLength: 100 - 20 - 1 }),
+    .gives({ throughput: 20, meanLatency: 100 * 0.05 - 1, coreUtilisation: 1, runQueueLength: 100 - 20 - 1 }),
   claim('Multi-stage requests with any distribution of blocking and think time form a product-form network.')
     .from(bcmp)
     .with({
@@ -149,7 +149,7 @@ const closed: Claim[] = [
     .run({ warmUp: 20, horizon: 620, replications: 10 })
     .gives({
       throughput: terminalThroughput({ population: 40, delay: 1.2, service: 0.08, servers: 2 }),
-      meanResponse: terminalResponse({ population: 40, delay: 1.2, service: 0.08, servers: 2 }) + 0.2,
+      meanLatency: terminalResponse({ population: 40, delay: 1.2, service: 0.08, servers: 2 }) + 0.2,
     }),
 ]
 
@@ -192,7 +192,7 @@ const switching: Claim[] = [
     .from(`Memorylessness; Erlang C: ${kleinrock}, section 3.5`)
     .with({ ...mmc(2, 1.4, 'exponential(1s)'), threads: 100, quantum: '500ms' })
     .run({ warmUp: 500, horizon: 80_500, replications: 10 })
-    .gives({ meanResponse: 1 + erlangC(2, 1.4)! / 0.6, coreUtilisation: 0.7 }),
+    .gives({ meanLatency: 1 + erlangC(2, 1.4)! / 0.6, coreUtilisation: 0.7 }),
 ]
 
 const knees = (cores: number, cpu: number, knee: number): Claim =>
@@ -225,7 +225,7 @@ const creationClaims: readonly Claim[] = [
       )
       .with({ cores: 1, creation: `${microseconds}us`, keepAlive: 0 })
       .gives({
-        meanResponse: 0.01 + microseconds / 1e6 + pollaczekKhinchine(250, 0.002 + microseconds / 1e6, 0.000004)!,
+        meanLatency: 0.01 + microseconds / 1e6 + pollaczekKhinchine(250, 0.002 + microseconds / 1e6, 0.000004)!,
         creationsPerRequest: 1,
         coreUtilisation: 250 * (0.002 + microseconds / 1e6),
       }),
@@ -233,7 +233,7 @@ const creationClaims: readonly Claim[] = [
   creationClaim('Permanent threads exist from the start, so no request pays for thread creation.')
     .from('Nothing is created while all threads live: the pool is M/M/1 in front of a delay')
     .with({ creation: '948us' })
-    .gives({ creationsPerRequest: 0, meanResponse: 0.004 + 0.008 }),
+    .gives({ creationsPerRequest: 0, meanLatency: 0.004 + 0.008 }),
 ]
 
 const seda = 'Welsh, Culler, Brewer, SEDA, SOSP 2001'
@@ -263,7 +263,7 @@ const pooled = (threads: number, throughput: number, latency?: number): Claim =>
     .with({ ...sedaThreaded, clients: threads, threads })
     .run({ warmUp: 1, horizon: 5, replications: 5 })
     .tolerance({ relative: 0.1, reason: 'read from figure 2' })
-    .gives({ throughput, ...(latency === undefined ? {} : { meanResponse: latency }) })
+    .gives({ throughput, ...(latency === undefined ? {} : { meanLatency: latency }) })
 
 const staged = (clients: number, throughput: number, warmUp: number, horizon: number, latency?: number): Claim =>
   claim(
@@ -273,7 +273,7 @@ const staged = (clients: number, throughput: number, warmUp: number, horizon: nu
     .with({ ...sedaEvents, clients })
     .run({ warmUp, horizon, replications: 3 })
     .tolerance({ relative: 0.1, reason: 'read from figure 4' })
-    .gives({ throughput, ...(latency === undefined ? {} : { meanResponse: latency }) })
+    .gives({ throughput, ...(latency === undefined ? {} : { meanLatency: latency }) })
 
 /** The points of figures 2 and 4 that nothing was fitted to. */
 const sedaClaims: readonly Claim[] = [
@@ -300,7 +300,7 @@ export default [
     .from('Phipps, Machine repair as a priority waiting-line problem, Operations Research 4(1), 1956')
     .with({ ...mmc(1, 80, 'exponential(10ms)'), discipline: 'shortest-first' })
     .run({ warmUp: 20, horizon: 520, replications: 20 })
-    .gives({ meanResponse: 0.01 * shortestFirstTime(0.8) }),
+    .gives({ meanLatency: 0.01 * shortestFirstTime(0.8) }),
   ...classClaims({ think: 0, ...poisson(1, 50), ...noBlocking }, 'cpu'),
   ...claimsOfProgram('java'),
 ]

@@ -3,7 +3,7 @@ import type { PlainValue } from '../../framework/model/definition.ts'
 import { resolveParameters } from '../../framework/model/resolve.ts'
 import { simulate } from '../../framework/model/simulate.ts'
 import model from './model.ts'
-import { hitRatio, meanResponse } from './theory.ts'
+import { hitRatio, meanLatency } from './theory.ts'
 
 type Given = Record<string, PlainValue>
 
@@ -20,8 +20,8 @@ describe('a proxy', () => {
 
   it('costs a hop and saves the way to the origin', () => {
     const quiet = { requestRate: 0.1, originTime: '10ms', originRtt: '100ms', proxyTime: '5ms' }
-    expect(run({ ...quiet, capacity: 0 }, 1000)['meanResponse']).toBeCloseTo(0.115, 12)
-    expect(run({ ...quiet, starts: 'full', catalogue: 1000 }, 1000)['meanResponse']).toBeCloseTo(0.005, 12)
+    expect(run({ ...quiet, capacity: 0 }, 1000)['meanLatency']).toBeCloseTo(0.115, 12)
+    expect(run({ ...quiet, starts: 'full', catalogue: 1000 }, 1000)['meanLatency']).toBeCloseTo(0.005, 12)
   })
 
   it('has to have a size before it can be full', () => {
@@ -38,7 +38,7 @@ describe('the closed form', () => {
 
   it('says nothing of a limit of time and of room together, nor of an origin that cannot keep up', () => {
     expect(hitRatio(settings({ timeToLive: '1min' }))).toBeUndefined()
-    expect(meanResponse(settings({ requestRate: 200 }))).toBeUndefined()
+    expect(meanLatency(settings({ requestRate: 200 }))).toBeUndefined()
   })
 
   it('has an origin that is never more than busy all the time', () => {

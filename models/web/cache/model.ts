@@ -2,7 +2,7 @@ import { laws } from '../../../engine/index.ts'
 import { defineModel } from '../../framework/model/definition.ts'
 import { Balancer, Cache, copies, OpenClients, Remote, Station } from '../../parts/index.ts'
 import { dependsOn, parameters } from './parameters.ts'
-import { hitRatio, meanResponse, originRate, queues, slow } from './theory.ts'
+import { hitRatio, meanLatency, originRate, queues, slow } from './theory.ts'
 
 export default defineModel({
   name: 'web/cache',
@@ -24,8 +24,8 @@ export default defineModel({
       best: 'none',
       doc: 'Time-average fraction of busy servers at the origin.',
     },
-    meanResponse: { unit: 's', doc: 'Mean time from sending a request until its response arrives.' },
-    p95Response: { unit: 's', doc: '95th percentile of the response time.', quantile: 0.95 },
+    meanLatency: { unit: 's', doc: 'Mean time from sending a request until its response arrives.' },
+    p95Latency: { unit: 's', doc: '95th percentile of the response time.', quantile: 0.95 },
   },
   theory: {
     hitRatio,
@@ -34,7 +34,7 @@ export default defineModel({
       const rate = originRate(p)
       return rate === undefined ? undefined : Math.min(1, (rate * p.originTime.mean) / p.originServers)
     },
-    meanResponse,
+    meanLatency,
   },
   laws: { queues, slow },
   run: { warmUp: 300, horizon: 1500, replications: 5 },
@@ -65,9 +65,9 @@ export default defineModel({
       hitRatio: seen.hits,
       originRate: seen.fetches,
       originUtilisation: origin.seen.utilisation,
-      meanResponse: clients.seen.meanLatency,
+      meanLatency: clients.seen.meanLatency,
       // This holds all latencies: the `quantile` of the metric picks the percentile.
-      p95Response: clients.seen.p99Latency,
+      p95Latency: clients.seen.p99Latency,
     })
   },
 })

@@ -17,7 +17,7 @@ export const { hitRatio, originRate } = closedForms(['hitRatio', 'originRate'], 
  * Mean response time, T_p + (1 - h) (RTT + W), s. The misses are treated as a Poisson process: M/M/c.
  * @source Kleinrock, Queueing Systems vol. 1 (1975), section 3.5, for the wait at the origin.
  */
-export function meanResponse(p: Settings): number | undefined {
+export function meanLatency(p: Settings): number | undefined {
   const rate = originRate(p)
   if (rate === undefined) return undefined
   if (rate === 0) return p.proxyTime

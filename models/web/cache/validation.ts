@@ -73,18 +73,18 @@ export default [
     .gives({
       originRate: 100 * (1 - 0.4367),
       originUtilisation: 1 - 0.4367,
-      meanResponse: 0.005 + (1 - 0.4367) * (0.1 + 1 / (100 - 100 * (1 - 0.4367))),
+      meanLatency: 0.005 + (1 - 0.4367) * (0.1 + 1 / (100 - 100 * (1 - 0.4367))),
     }),
   claim('A proxy with no cache is just an extra hop in front of a queue.')
     .from('M/M/1: the time in system is exponential with mean 1 / (mu - lambda); Kleinrock, section 3.2')
     .with({ capacity: 0, originTime: 'exponential(5ms)', originRtt: '50ms', proxyTime: '20ms' })
     .run({ warmUp: 10, horizon: 210, replications: 10 })
-    .gives({ hitRatio: 0, meanResponse: 0.07 + 0.01, p95Response: 0.07 + 0.01 * math.ln(20) }),
+    .gives({ hitRatio: 0, meanLatency: 0.07 + 0.01, p95Latency: 0.07 + 0.01 * math.ln(20) }),
   claim('Two servers at the origin halve the load of each, and more than halve the waiting time.')
     .from('M/M/2: Kleinrock, section 3.5: S / (1 - rho^2)')
     .with({ capacity: 0, originServers: 2, originRtt: 0, proxyTime: 0 })
     .run({ warmUp: 10, horizon: 210, replications: 10 })
-    .gives({ originUtilisation: 0.5, meanResponse: 0.01 / (1 - 0.25) }),
+    .gives({ originUtilisation: 0.5, meanLatency: 0.01 / (1 - 0.25) }),
   claim('Ten independent proxies have the same hit ratio as one of them alone.')
     .from(che)
     .with({ ...instant, proxies: 10, capacity: 100, starts: 'full' })

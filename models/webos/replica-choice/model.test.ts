@@ -13,12 +13,15 @@ describe('which replica is picked', () => {
     [0, 2.14],
     [5, 12.7],
   ])('takes reports of the load that are up to %d services old, and %d of them for a request', (loadPeriod, time) => {
-    const eight = { replicas: 8, service: 'exponential(1s)', callRate: '7.2/s', loadPeriod }
+    const eight = { replicas: 8, service: 'exponential(1s)', arrivalRate: '7.2/s', loadPeriod }
     expect(Math.abs(run(eight, 3000, 200)['serverTime']! / time - 1)).toBeLessThan(0.15)
   })
 
   it('is shared by capacity where a split cannot do what comes', () => {
-    const { busiestShare } = run({ choice: 'optimal-split', replicas: 2, capacity: '100:20', callRate: '200/s' }, 200)
+    const { busiestShare } = run(
+      { choice: 'optimal-split', replicas: 2, capacity: '100:20', arrivalRate: '200/s' },
+      200,
+    )
     // The first does 100 of 120 that are done, and gets five of six.
     expect(busiestShare).toBeCloseTo(5 / 6, 1)
   })

@@ -65,7 +65,7 @@ export default defineModel({
       return outcome
     }
     const calls = { name: 'pickers', inside: 0, call }
-    const users = new OpenClients(sim, { name: 'users', rate: p.callRate, calls })
+    const users = new OpenClients(sim, { name: 'users', rate: p.arrivalRate, calls })
 
     return () => {
       const served = replicas.map(({ servers }) => servers.wait.count)

@@ -18,7 +18,7 @@ export const parameters = {
       above: 0,
     },
   ),
-  callRate: rate('200/s', 'Total arrival rate of requests, lambda.'),
+  arrivalRate: rate('200/s', 'Total arrival rate of requests, lambda.'),
   pickers: count(1000, 'pickers', 'Number of clients that each pick a replica; 1: one proxy.', { max: 10_000_000 }),
   loadPeriod: duration('1s', 'Time between load reports if choice = least-loaded; 0: loads are always current.'),
 }

@@ -14,8 +14,8 @@ export function ratesOf({ replicas, capacity, service }: Settings): readonly num
 /** Weights of the replicas: by capacity, or minimising the mean response time where that is possible. */
 export function sharesOf(p: Settings): readonly number[] {
   const rates = ratesOf(p)
-  const canAll = rates.reduce((sum, rate) => sum + rate, 0) > p.callRate
-  return p.choice === 'optimal-split' && canAll ? optimalSplit(rates, p.callRate) : rates
+  const canAll = rates.reduce((sum, rate) => sum + rate, 0) > p.arrivalRate
+  return p.choice === 'optimal-split' && canAll ? optimalSplit(rates, p.arrivalRate) : rates
 }
 
 /**
@@ -42,14 +42,14 @@ function serverTime(p: Settings): number | undefined {
   const rates = ratesOf(p)
   const shares = p.choice === 'random' ? rates.map(() => 1) : sharesOf(p)
   const total = shares.reduce((sum, share) => sum + share, 0)
-  const loads = shares.map((share) => (share / total) * p.callRate)
+  const loads = shares.map((share) => (share / total) * p.arrivalRate)
   if (loads.some((load, i) => load >= rates[i]!)) return undefined
-  return loads.reduce((sum, load, i) => sum + load / (rates[i]! - load), 0) / p.callRate
+  return loads.reduce((sum, load, i) => sum + load / (rates[i]! - load), 0) / p.arrivalRate
 }
 
 /** @source Poisson process: the time since the last event is exponential. Answers have to be quick beside it. */
-function loadAge({ pickers, callRate, service }: Settings): number | undefined {
-  const age = pickers / callRate
+function loadAge({ pickers, arrivalRate, service }: Settings): number | undefined {
+  const age = pickers / arrivalRate
   return age > 100 * service.mean ? age : undefined
 }
 
@@ -61,11 +61,11 @@ export function queues(p: Settings): readonly OpenQueue[] {
   const relative = p.service.variance / (p.service.mean * p.service.mean)
   return rates.map((rate, i) => {
     const service = { mean: 1 / rate, variance: relative / (rate * rate) }
-    return { rate: (p.callRate * shares[i]!) / total, service, servers: 1 }
+    return { rate: (p.arrivalRate * shares[i]!) / total, service, servers: 1 }
   })
 }
 
 /** A client has no age before its first pick, so long ages are missed at first: convergence takes twice the mean. */
-export function slow({ pickers, callRate }: Settings): readonly SlowTime[] {
-  return [fading('the time between two requests of a client', (2 * pickers) / callRate, 0)]
+export function slow({ pickers, arrivalRate }: Settings): readonly SlowTime[] {
+  return [fading('the time between two requests of a client', (2 * pickers) / arrivalRate, 0)]
 }

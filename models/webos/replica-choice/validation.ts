@@ -4,7 +4,7 @@ const single = 'M/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 3.2'
 const split = `${single}, with the split by Lagrange: mu_i - sqrt(mu_i) (sum of mu - lambda) / sum of sqrt(mu)`
 const poisson = 'Poisson process: the time since the last event is exponential'
 
-const sites = { replicas: 2, capacity: '100:20', callRate: '60/s' }
+const sites = { replicas: 2, capacity: '100:20', arrivalRate: '60/s' }
 
 const claim = claimsWith({ run: { warmUp: 10, horizon: 710, replications: 10 } })
 
@@ -24,16 +24,16 @@ export default [
     .gives({ serverTime: 0.02485, busiestShare: 58.54 / 60 }),
   claim('Below 55 requests per second the optimal split sends nothing to the small site.')
     .from(`${split}: while lambda < mu_1 - sqrt(mu_1 mu_2)`)
-    .with({ ...sites, choice: 'optimal-split', callRate: '55/s' })
+    .with({ ...sites, choice: 'optimal-split', arrivalRate: '55/s' })
     .gives({ busiestShare: 1, serverTime: 1 / 45 }),
   claim('Load data piggybacked on responses is a minute old for a client that sends one request a minute.')
     .from(poisson)
-    .with({ pickers: 1, callRate: '1/min' })
+    .with({ pickers: 1, arrivalRate: '1/min' })
     .run({ horizon: 600_000, replications: 10 })
     .gives({ loadAge: 60 }),
   claim('For a proxy that serves a hundred such clients, piggybacked load data is 0.6 s old.')
     .from(poisson)
-    .with({ pickers: 1, callRate: '100/min' })
+    .with({ pickers: 1, arrivalRate: '100/min' })
     .run({ horizon: 20_000, replications: 5 })
     .tolerance({ relative: 0.02, reason: 'responses take some time to arrive' })
     .gives({ loadAge: 0.6 }),
@@ -46,12 +46,12 @@ export default [
   ),
   claim('With random selection, throughput grows with the number of replicas.')
     .from('Yoshikawa et al., Using smart clients to build scalable services, USENIX 1997, figure 6')
-    .with({ choice: 'random', callRate: '500/s' })
+    .with({ choice: 'random', arrivalRate: '500/s' })
     .run({ warmUp: 2, horizon: 22, replications: 3 })
     .order({ throughput: { rises: [{ replicas: 1 }, { replicas: 2 }, { replicas: 4 }] } }),
   claim('Round robin beats random selection, and least-loaded is best as long as the loads are known.')
     .from('Winston, Journal of Applied Probability 14, 1977: the shortest queue is best; round robin is more regular')
-    .with({ callRate: '320/s' })
+    .with({ arrivalRate: '320/s' })
     .run({ warmUp: 5, horizon: 65, replications: 6 })
     .order({
       serverTime: {
@@ -60,6 +60,6 @@ export default [
     }),
   claim('Doubling the service time while halving the request rate doubles the time at the replica.')
     .from(single)
-    .with({ choice: 'random', service: 'exponential(20ms)', callRate: '100/s' })
+    .with({ choice: 'random', service: 'exponential(20ms)', arrivalRate: '100/s' })
     .gives({ serverTime: 0.04 }),
 ]

@@ -9,14 +9,14 @@ function run(parameters: Record<string, PlainValue>, horizon = 30) {
 
 describe('who picks the replica', () => {
   it('sends everybody to the nearest one, and makes all who have none near travel', () => {
-    const idle = { callRate: '0.5/s', sessionLength: 1, rttMain: '1s', rttNear: 0 }
+    const idle = { arrivalRate: '0.5/s', sessionLength: 1, rttMain: '1s', rttNear: 0 }
     for (const policy of ['dns-alias', 'smart-client', 'smart-proxy'])
       expect(run({ ...idle, policy }, 100)['firstResponse']).toBeCloseTo(0.01, 9)
     expect(run({ ...idle, policy: 'central' }, 100)['firstResponse']).toBeCloseTo(2.01, 9)
   })
 
   it('has a resolver keep the replica that it was told, however busy that is', () => {
-    const busy = { choice: 'random', callRate: '150/s', resolvers: 1 }
+    const busy = { choice: 'random', arrivalRate: '150/s', resolvers: 1 }
     const time = (more: Record<string, PlainValue>) => run({ ...busy, ...more })['laterResponse']
     // One replica can do 100 per second, and all together 400.
     expect(time({ policy: 'dns-alias' })).toBeGreaterThan(1)
@@ -25,7 +25,7 @@ describe('who picks the replica', () => {
   })
 
   it('finds nobody when all are down, and whoever is up when clients look for themselves', () => {
-    const down = { replicas: 1, failsAt: 0, callRate: '20/s' }
+    const down = { replicas: 1, failsAt: 0, arrivalRate: '20/s' }
     expect(run(down, 10)).toMatchObject({ firstResponse: null, served: 0 })
     expect(run({ ...down, replicas: 2 }, 10)).toMatchObject({ served: 1, lost: 0 })
   })

@@ -148,7 +148,7 @@ export default defineModel({
       ended.increment()
       if (lostBefore > 0) unserved.increment()
     }
-    arrivals(sim, { rate: p.callRate / p.sessionLength, stream: sim.stream('sessions') }, () => sim.spawn(session()))
+    arrivals(sim, { rate: p.arrivalRate / p.sessionLength, stream: sim.stream('sessions') }, () => sim.spawn(session()))
 
     return () => ({
       firstResponse: first.mean,

@@ -8,7 +8,7 @@ export const parameters = {
   choice: choice(['nearest', 'random', 'round-robin', 'least-loaded'], 'Policy for picking among live replicas.'),
   replicas: count(4, 'replicas', 'Number of replicas of the service, s.', { max: 10_000 }),
   service: times('10ms', 'Service time of a request at a replica or at the main site.', { above: 0 }),
-  callRate: rate('100/s', 'Total arrival rate of requests, lambda.'),
+  arrivalRate: rate('100/s', 'Total arrival rate of requests, lambda.'),
   sessionLength: count(5, 'requests', 'Number of sequential requests per session, k.', { max: 1_000_000 }),
   clients: count(1000, 'clients', 'Number of clients, each near one of the replicas.', { max: 10_000_000 }),
   resolvers: count(20, 'resolvers', 'Number of DNS resolvers if policy = dns-alias.', { max: 1_000_000 }),

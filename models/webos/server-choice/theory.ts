@@ -17,6 +17,6 @@ function served({ policy, availability: a, replicas, failsAt }: Settings): numbe
 
 function mainUtilisation(p: Settings): number | undefined {
   if (p.failsAt < Infinity || p.availability < 1) return undefined
-  if (p.policy === 'central') return Math.min(1, p.callRate * p.service.mean)
-  return p.policy === 'http-redirect' ? Math.min(1, (p.callRate / p.sessionLength) * p.redirectTime) : 0
+  if (p.policy === 'central') return Math.min(1, p.arrivalRate * p.service.mean)
+  return p.policy === 'http-redirect' ? Math.min(1, (p.arrivalRate / p.sessionLength) * p.redirectTime) : 0
 }

@@ -7,15 +7,15 @@ const independence = 'Independence of the machines'
 const idle = (policy: string, first: number, later: number, says: string): Claim =>
   claim(`An idle service answers the first request after ${first} ms ${says}.`)
     .from(trips)
-    .with({ policy, callRate: '0.05/s' })
+    .with({ policy, arrivalRate: '0.05/s' })
     .run({ horizon: 5000, replications: 3 })
     .gives({ firstResponse: first / 1000, laterResponse: later / 1000 })
 
 /** Many resolvers, so that the time until their entries expire is nearly the same in each run. */
-const dying = (ttl: number, callRate: number, lost: number, replications: number): Claim =>
-  claim(`With one of four replicas dead, a TTL of ${ttl} s loses ${lost} requests at ${callRate} per second.`)
+const dying = (ttl: number, arrivalRate: number, lost: number, replications: number): Claim =>
+  claim(`With one of four replicas dead, a TTL of ${ttl} s loses ${lost} requests at ${arrivalRate} per second.`)
     .from(outage)
-    .with({ policy: 'dns-alias', resolvers: 2000, sessionLength: 1, failsAt: 0, ttl, callRate })
+    .with({ policy: 'dns-alias', resolvers: 2000, sessionLength: 1, failsAt: 0, ttl, arrivalRate })
     .run({ horizon: ttl + 15, replications })
     .gives({ lost })
 
@@ -27,7 +27,7 @@ export default [
     .from(trips)
     .with({
       policy: 'http-redirect',
-      callRate: '0.05/s',
+      arrivalRate: '0.05/s',
       rttMain: '240ms',
       rttNear: '60ms',
       service: '30ms',
@@ -50,13 +50,13 @@ export default [
     .gives({ lost: 500 }),
   claim('Smart clients lose nothing: each of the hundred near the dead replica is delayed once.')
     .from('By mechanism')
-    .with({ failsAt: 0, clients: 400, callRate: '20/s' })
+    .with({ failsAt: 0, clients: 400, arrivalRate: '20/s' })
     .run({ horizon: 1000, replications: 10 })
     .tolerance({ relative: 0.03, reason: 'some clients begin another session before they detect the failure' })
     .gives({ lost: 0, delayed: 100 }),
   claim('A proxy loses nothing, and delays only the sessions that start before its first time-out.')
     .from('By mechanism: the first one, and lambda / k s sessions per second for 10 s')
-    .with({ policy: 'smart-proxy', failsAt: 0, callRate: '200/s', clientTimeout: '10s' })
+    .with({ policy: 'smart-proxy', failsAt: 0, arrivalRate: '200/s', clientTimeout: '10s' })
     .run({ horizon: 25, replications: 60 })
     .gives({ lost: 0, delayed: 101 }),
   claim('When the main site fails, redirected clients lose requests; smart clients are unaffected.')
@@ -92,7 +92,7 @@ export default [
   ),
   claim('A main site that redirects in 1 ms is 50 % busy when fifty replicas run at 50 % load.')
     .from('Arithmetic: lambda r / k')
-    .with({ policy: 'http-redirect', replicas: 50, callRate: '2500/s' })
+    .with({ policy: 'http-redirect', replicas: 50, arrivalRate: '2500/s' })
     .run({ warmUp: 2, horizon: 22, replications: 6 })
     .gives({ mainUtilisation: 0.5 }),
   claim('With random selection, four replicas are four M/M/1 queues, 50 % busy at 200 requests per second.')
@@ -102,7 +102,7 @@ export default [
       choice: 'random',
       sessionLength: 1,
       service: 'exponential(10ms)',
-      callRate: '200/s',
+      arrivalRate: '200/s',
       rttMain: 0,
       rttNear: 0,
       redirectTime: 0,
@@ -115,7 +115,7 @@ export default [
       policy: 'http-redirect',
       choice: 'random',
       service: 'exponential(10ms)',
-      callRate: '240/s',
+      arrivalRate: '240/s',
       ttl: '20s',
       rttMain: '20ms',
     })

@@ -65,8 +65,8 @@ function run({ organisation, arrivalRate }: { organisation: string; arrivalRate:
   }
   const time = horizon - warmUp
   return {
-    meanResponse: response.mean,
-    p99Response: response.quantile(0.99),
+    meanLatency: response.mean,
+    p99Latency: response.quantile(0.99),
     throughput: response.count / time,
     rejection: refused / arrivals,
     processes: (organisation === 'pool' ? 8 : 1) + childArea / time,

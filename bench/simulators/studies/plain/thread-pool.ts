@@ -48,8 +48,8 @@ function run({ contextSwitch, crowding, threads }: { contextSwitch: number; crow
   const time = horizon - warmUp
   return {
     throughput: response.count / time,
-    meanResponse: response.mean,
-    p99Response: response.quantile(0.99),
+    meanLatency: response.mean,
+    p99Latency: response.quantile(0.99),
     coreUtilisation: busy / time,
     switchOverhead: switching / time,
   }

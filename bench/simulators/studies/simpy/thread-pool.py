@@ -23,7 +23,7 @@ def run(context_switch, crowding, threads, warm_up=5, horizon=25):
     for _ in range(256):
         env.process(client())
     env.run(horizon)
-    return {'throughput': len(times) / (horizon - warm_up), 'meanResponse': statistics.fmean(times)}
+    return {'throughput': len(times) / (horizon - warm_up), 'meanLatency': statistics.fmean(times)}
 
 
 random.seed(1)

@@ -78,14 +78,14 @@ export const mainModels: Readonly<Record<string, Settings>> = {
     horizon: 3,
     shared: { delaySpread: 'exponential(2ms)' },
     byLabel: {
-      'at-most-once': { semantics: 'at-most-once', load: 'serial', jitter: 'decorrelated' },
+      'at-most-once': { semantics: 'at-most-once', load: 'closed', jitter: 'decorrelated' },
       'exactly-once': { semantics: 'exactly-once', ackLoss: 0.3 },
       'server-acknowledges': { semantics: 'at-most-once', acknowledging: 'server', executionTime: 'exponential(60ms)' },
       hedging: { hedgeAfter: '20ms', executionTime: 'exponential(20ms)' },
       outage: { outageStart: 1, outageLength: 1, breakerFailures: 20, retryBudget: 0.1, deadline: '400ms' },
       layers: { layers: 2 },
       errors: { like: 'grpc', errorShare: 0.2, maxTokens: 10 },
-      deadline: { like: 'grpc', load: 'serial', errorShare: 0.7, deadline: '250ms' },
+      deadline: { like: 'grpc', load: 'closed', errorShare: 0.7, deadline: '250ms' },
       classes: { arrivalRate: spike, ...classesOf('executionTime'), replySize: 'lognormal(1kB, 1)' },
       population: { load: 'closed', clients: population },
       replicas: { replicas: 3, servers: 1, hedgeAfter: '20ms', executionTime: 'exponential(10ms)' },
@@ -96,7 +96,7 @@ export const mainModels: Readonly<Record<string, Settings>> = {
     shared: { nodes: 40, keys: 400, lookups: 200, successors: 4, latencyScope: 'message' },
     byLabel: {
       failures: { virtualNodes: 2, failedFraction: 0.2, routing: 'fingers-and-successors' },
-      'churn-rate': { churnRate: 0.1, lookupRate: 1, style: 'recursive' },
+      'churn-rate': { churnRate: 0.1, arrivalRate: 1, style: 'recursive' },
       sessions: {
         protocol: 'running',
         lifetime: 'exponential(100s)',
@@ -205,9 +205,9 @@ export const onNetwork: Readonly<Record<string, Settings>> = {
     byLabel: {
       'at-least-once': {},
       'warm-replies': {
-        load: 'serial',
+        load: 'closed',
         clients: 2,
-        thinkTime: 0.5,
+        think: 0.5,
         replySize: '40kB',
         timeout: 2,
         'network.transport': 'tcp',
@@ -221,9 +221,9 @@ export const onNetwork: Readonly<Record<string, Settings>> = {
     horizon: 60,
     shared: { nodes: 16, keys: 100, lookups: 60, successors: 3 },
     byLabel: {
-      failures: { failedFraction: 0.2, lookupRate: 1, style: 'recursive', fingerChoice: 'nearest' },
+      failures: { failedFraction: 0.2, arrivalRate: 1, style: 'recursive', fingerChoice: 'nearest' },
       sessions: { ...shortSessions, routing: 'fingers-and-successors' },
-      'churn-rate': { churnRate: 0.1, lookupRate: 1, departure: 'graceful', join: 'announced', refresh: 'one entry' },
+      'churn-rate': { churnRate: 0.1, arrivalRate: 1, departure: 'graceful', join: 'announced', refresh: 'one entry' },
     },
   },
   'p2p/kademlia': {
