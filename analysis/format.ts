@@ -6,7 +6,7 @@
 import { behind } from './chart/amounts.ts'
 import { lawOf, shownUnit, unitsFor } from './chart/units.ts'
 import { boundIn } from './few-events.ts'
-import type { Factor, MetricDescription, PlainValue, Quantity } from './record.ts'
+import type { MetricDescription, PlainValue, Quantity } from './record.ts'
 import { isShare } from './metric-kind.ts'
 import { mayBeWrong, unansweredOf, wrongOf } from './doubts.ts'
 import { plannedName } from './levels.ts'
@@ -154,17 +154,13 @@ export function formatLevel(level: PlainValue, unit = ''): string {
   return shortest ?? level + (unit.includes('/') || unitsFor(unit).length > 0 ? behind(unit) : '')
 }
 
-/** A level as people should read it: a 0 that means no limit is the word `unlimited`. */
-export const meantLevel = (level: PlainValue, factor: Quantity | Factor | undefined): PlainValue =>
-  level === 0 && factor !== undefined && 'zeroIsUnlimited' in factor ? 'unlimited' : level
-
 /** A design point: `servers=2, dirtyRate=700 Mbit/s`; a dash where nothing varies. */
 export function formatPoint(levels: Readonly<Record<string, PlainValue>>, factors: readonly Quantity[]): string {
   const texts = Object.entries(levels)
     .filter(([, level]) => level !== '')
     .map(([name, level]) => {
       const factor = factors.find((one) => one.name === name)
-      return `${name}=${formatLevel(meantLevel(level, factor), factor?.unit)}`
+      return `${name}=${formatLevel(level, factor?.unit)}`
     })
     .map((text) => (/^[\w.]*faults=/i.test(text) ? withFaultUnits(text) : text))
   return texts.join(', ') || '-'

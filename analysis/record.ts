@@ -113,8 +113,6 @@ export interface Quantity {
 /** A parameter that the study varies, with its values in the order of the design. */
 export interface Factor extends Quantity {
   readonly levels: readonly PlainValue[]
-  /** Present if it has the level 0, and that means no limit. People are shown `unlimited`. */
-  readonly zeroIsUnlimited?: true
   /** First factor of the group that this one moves in lockstep with; absent for the first of a group and for all others. */
   readonly follows?: string
   /** Present where it repeats a level within its group: the number of combinations of the group. */

@@ -26,7 +26,6 @@ import { settingText, withCapital } from './text.ts'
 import { isAbsent, isMapped, repeatsOver, variantsIn } from './variants.ts'
 import { labelInSentence, observedLabel, entryOf, typedUnits, withSmall } from './wording.ts'
 import { percent } from '../../models/framework/values/numbers.ts'
-import { meantLevel } from '../format.ts'
 
 /** The caption of a chart. */
 export function chartCaption(study: StudyDescription, chart: ChartSpec, data: ChartData): string {
@@ -240,7 +239,7 @@ function ownLevelName({ names }: ChartSpec, name: string, level: PlainValue): st
 /** A level with its unit, as it was typed; `3M/s` for a rate of 3000000. */
 function levelInWords(study: StudyDescription, chart: ChartSpec, name: string, level: PlainValue): string {
   const factor = studyByKey(study, chart).factors.find((one) => one.name === name) ?? { name, unit: '' }
-  if (meantLevel(level, factor) === 'unlimited') return 'unlimited'
+  if (level === 'unlimited') return 'unlimited'
   const [typed, other] = typedUnits(study, factor)
   if (typed !== undefined && other === undefined) return levelText(level, typed) + behind(typed.unit)
   const text = settingText(level, factor.unit).replace(/^deterministic\((.*)\)$/, (_, value: string) =>

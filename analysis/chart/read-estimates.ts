@@ -181,7 +181,7 @@ function xAxis(columns: StudyColumns, rows: readonly SummaryRow[]): XAxis {
     const law = lawUnit('', levels)?.law
     const areMeans = areAtMeans(chart, levels)
     const isText =
-      kind === 'bar' || isNamed || (!areMeans && columns.meantLevels(x).some((level) => !Number.isFinite(level)))
+      kind === 'bar' || isNamed || (!areMeans && columns.levels(x).some((level) => !Number.isFinite(level)))
     // A linear axis has ticks between the levels, which need a unit that all of them share.
     const { law: _, ...plain } =
       isText || xScale === 'log' || columns.typedUnits(x).length === 1

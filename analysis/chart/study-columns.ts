@@ -13,7 +13,6 @@ import { isAbsent, isVariant, keepsPoint, overlapText, repeatsOver } from './var
 import { labelOf, labelWithUnit, entryOf, seriesLabels, sharedLabel, typedUnits, withSmall } from './wording.ts'
 import { largest as largestOf, smallest } from '../../models/framework/values/extremes.ts'
 import { toDigits } from '../../models/framework/values/numbers.ts'
-import { meantLevel } from '../format.ts'
 
 /** Anything that belongs to a design point. */
 export interface AtFactors {
@@ -85,12 +84,6 @@ export class StudyColumns {
     return all.length > 1 && repeatsOver(this.chart, name) ? all.filter((level) => !isAbsent(this.study, level)) : all
   }
 
-  /** Its `levels`, with `unlimited` for a 0 that means so. */
-  meantLevels(name: string): PlainValue[] {
-    const factor = this.study.factors.find((one) => one.name === name)
-    return this.levels(name).map((level) => meantLevel(level, factor))
-  }
-
   #realLevels(name: string): PlainValue[] {
     return this.levels(name).filter((level) => !isAbsent(this.study, level))
   }
@@ -133,7 +126,7 @@ export class StudyColumns {
   #findLabels(name: string): string[] {
     const levels = this.levels(name)
     const unit = this.levelUnit(name)
-    const written = this.meantLevels(name).map((level) => this.#text(name, level, unit))
+    const written = levels.map((level) => this.#text(name, level, unit))
     const short = numbers(levels).length > 0 ? prefixedTexts(written) : written
     const texts = levels.map((level, i) => this.ownName(name, level) ?? short[i]!)
     const plain = texts.map((text) => text.replaceAll(/@[0-9a-f]{4}\b/g, ''))

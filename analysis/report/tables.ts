@@ -1,5 +1,5 @@
 import { isUnobserved, unobservedText } from '../doubts.ts'
-import { formatLevel, formatValue, unitIn, meantLevel } from '../format.ts'
+import { formatLevel, formatValue, unitIn } from '../format.ts'
 import { clippedTo, limitsOfRows } from '../possible.ts'
 import type { Manifest } from '../manifest.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
@@ -78,7 +78,7 @@ export function summaryTable(
     const [unit, exact = NaN] = [unitIn(metrics, row.metric), theory.get(`${row.point} ${row.metric}`)]
     const stated = withCensoredBound(clippedTo(possible(row.metric), row, row.estimate), metrics)
     return [
-      ...factors.map((factor) => levelCell(meantLevel(row.factors[factor.name] ?? '', factor), factor.unit)),
+      ...factors.map((factor) => levelCell(row.factors[factor.name] ?? '', factor.unit)),
       textCell(row.metric),
       numberCell(row.estimate, formatMeasured(stated, unit)),
       ...(withTheory ? [numberCell(exact, formatValue(exact, unit))] : []),

@@ -106,8 +106,7 @@ function linesOf(row: readonly string[]): (readonly string[])[] {
 }
 
 /** A level of a factor. A distribution or a pattern is written as it is typed. */
-export function levelCell({ unit, format, zeroIsUnlimited }: Parameter, level: PlainValue): string {
-  if (zeroIsUnlimited && level === 0) return format(level)
+export function levelCell({ unit, format }: Parameter, level: PlainValue): string {
   return typeof level === 'number' || level === '' ? formatLevel(level, unit) : format(level)
 }
 

@@ -307,7 +307,7 @@ export class Results<
     const { description } = this
     const stored = ([name, level]: [string, unknown]): [string, unknown] => {
       const factor = description.factors.find((one) => one.name === nameIn(description, name))
-      return [factor?.name ?? name, level === 'unlimited' && factor?.zeroIsUnlimited ? 0 : level]
+      return [factor?.name ?? name, level]
     }
     metric = nameIn(description, metric) as Metric
     at = Object.fromEntries(Object.entries(at).map(stored)) as typeof at

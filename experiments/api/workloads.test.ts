@@ -170,25 +170,22 @@ describe('the common names', () => {
   })
 })
 
-it('warns of a 0 that means no limit, but not of the word', async () => {
-  using warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
-  await swept({ model: 'rpc/retries', vary: { attempts: ['unlimited', 1] }, run: once(1) })
-  expect(warn).not.toHaveBeenCalled()
-  const results = await swept({
-    model: 'rpc/retries',
-    vary: { attempts: [0, 1] },
-    run: { ...once(1), replications: 2 },
-  })
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('attempts is 0, which means no limit'))
-  expect(String(await results.chart({ kind: 'line', x: 'attempts', y: 'success' }))).toContain('>unlimited<')
+it('refuses a limit of 0 that cannot be zero, and names the word for no limit', async () => {
+  await expect(swept({ model: 'rpc/retries', fix: { attempts: 0 }, run: once(1) })).rejects.toThrow('or unlimited')
 })
 
-it('compares a limit of 0 as unlimited, except with a written 0', async () => {
-  const study = { model: 'rpc/retries', vary: { attempts: [1, 2, 'unlimited'] }, run: once(1) }
-  const kept = async (where: string) => (await swept({ ...study, where })).runs.map((run) => run.parameters['attempts'])
-  expect(await kept('attempts > 1')).toEqual([2, 0])
-  expect(await kept('attempts == "unlimited"')).toEqual([0])
-  expect(await kept('attempts > 0')).toEqual([1, 2])
+it('compares unlimited as greater than any number, and writes the word', async () => {
+  const study = { model: 'rpc/retries', vary: { attempts: [1, 2, 'unlimited'] }, where: 'attempts > 1', run: once(1) }
+  const results = await swept(study)
+  expect(results.runs.map((run) => run.parameters['attempts'])).toEqual([2, 'unlimited'])
+  expect(results.csv('runs')).toContain(',unlimited,')
+})
+
+it('keeps no record of a call with a retention of 0', async () => {
+  const fix = { semantics: 'at-most-once', retention: '0s', replyLoss: 0.3 }
+  const { estimate } = (await swept({ model: 'rpc/retries', fix, run: once(100) })).estimate('executions')
+  // Every request that arrives is executed: 0.95 (1 - f^4) / (1 - f), where f = 1 - 0.95 x 0.7.
+  expect(estimate).toBeCloseTo(1.411, 1)
 })
 
 it('gives goodput one meaning in all variants', async () => {

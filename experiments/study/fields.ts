@@ -8,7 +8,7 @@ import { changedSource, isMap, type Place } from './text/place.ts'
 import type { StudySource } from './text/text.ts'
 import { readEach, StudyError } from './text/study-error.ts'
 import { UNCHANGED } from '../../models/framework/parameters/field.ts'
-import { isSlowdown, withNamesInUse } from '../../models/framework/model/common-names.ts'
+import { isSlowdown, withClassesInUse } from '../../models/framework/model/common-names.ts'
 
 /** The maps of a study whose keys are parameters. */
 const maps = [['fix'], ['vary'], ['derive'], ['opening'], ['lesson', 'set']]
@@ -26,7 +26,7 @@ export function withFieldsOfStudy(root: Place, declared: Model, readText: TextRe
     const map = root.at(...path)
     return isMap(map.value) ? Object.keys(map.value).map((key) => map.at(key)) : []
   })
-  const model = withNamesInUse(
+  const model = withClassesInUse(
     declared,
     namesInUse(root, declared, [...keys.map(({ key }) => key), ...Object.keys(settings), ...named], readText),
   )
@@ -75,7 +75,7 @@ export function withoutReplaced(source: StudySource, { commonNames = {} }: Model
 }
 
 /**
- * The names of a study that `withNamesInUse` needs. Of a parameter with two names, one that it sets counts, or else
+ * The names of a study that `withClassesInUse` needs. Of a parameter with two names, one that it sets counts, or else
  * one that it only reads. The common name is a factor of the study's own if the study also sets the released one, or
  * computes with it as a number where the parameter is a distribution.
  */

@@ -41,7 +41,7 @@ const rollout = {
   faults: [{ kind: 'rollout', part: 'web', at: '500ms', startUp: '200ms', maxSurge: 1, maxUnavailable: 0 }],
 }
 
-describe.each(['least-loaded', 'least-work-left', 'random', 'weighted', 'best-of-3', 'peak-ewma'] as const)(
+describe.each(['least-loaded', 'least-work-left', 'random', 'round-robin', 'best-of-3', 'peak-ewma'] as const)(
   '%s',
   (name) => {
     it.each<[string, object, object?, object?, object?]>([
@@ -81,7 +81,7 @@ describe.each(['least-loaded', 'least-work-left', 'random', 'weighted', 'best-of
   },
 )
 
-it.each(['random', 'weighted', 'best-of-2'])('%s sees that a model changes a list of its own in place', (name) => {
+it.each(['random', 'round-robin', 'best-of-2'])('%s sees that a model changes a list of its own in place', (name) => {
   const settings = { isEven: false, distinctSamples: true } as never
   const { choose } = startPolicy(new Simulation({ seed: '1' }), balancing, name, { name, settings })
   const servers = Array.from({ length: 40 }, (_, id) => ({ id, weight: 1, inside: 0, load: 0 }))

@@ -17,7 +17,6 @@ const choices: Readonly<Record<string, string>> = {
   random: 'at random',
   'round-robin': 'round robin',
   'least-loaded': 'least loaded first',
-  weighted: 'by weight',
   hash: 'by hash of the key',
   'peak-ewma': 'by recent latency',
 }

@@ -87,14 +87,14 @@ export const serverBalances: Balances = (p, r, time) => {
 export const rpcBalances: Balances = (p, r, time) => {
   const latency = p['network.latency']?.mean ?? p['latency']
   const isOnce = p['semantics'] === 'maybe' && p['hedgeAfter'] === Infinity
-  const servers = (p['servers'] || Infinity) * Math.max(p['replicas'], p['hedgeAfter'] < Infinity ? 2 : 1)
+  const servers = p['servers'] * Math.max(p['replicas'], p['hedgeAfter'] < Infinity ? 2 : 1)
   return [
     [
       'no more calls succeed than are made',
       r['throughput'] * time,
       p['load'] === 'open' ? mostArrivals(peak(p, 'arrivalRate') * time) : NaN,
     ],
-    ['a run makes its number of calls', r['throughput'] * time, p['calls'] || NaN],
+    ['a run makes its number of calls', r['throughput'] * time, p['calls'] < Infinity ? p['calls'] : NaN],
     ['each client has one call', r['throughput'] * r['meanLatency'], p['load'] !== 'open' ? p['clients'] : NaN],
     ...ofClasses(p, r, 'throughput'),
     ['an execution needs a request', r['executions'], r['transmissions'] + r['hedges']],

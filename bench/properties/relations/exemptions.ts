@@ -106,7 +106,8 @@ const exemptions: readonly Exemption[] = [
     models: ['servers/organisation'],
     relations: ['no effect'],
     only: ['extraBacklog', 'synRetries', 'lastSynWaits', 'synTimeout', 'synLinear', 'connectTimeout', 'timerTick'],
-    when: (p) => p['like'] === 'linux' && ((p['backlog'] > 100 && p['backlogCap'] !== 1) || p['synRetries'] > 3),
+    when: (p) =>
+      p['like'] === 'linux' && ((p['backlog'] === 'unlimited' && p['backlogCap'] !== 1) || p['synRetries'] > 3),
     why: 'a short run neither fills the backlog of Linux nor reaches its last SYN',
   },
   {

@@ -104,8 +104,8 @@ const server: Subject = {
     missRatio: [1, 0.5, 0],
     cores: [1, 2],
     stageThreads: [1, 4],
-    threadLimit: [1_000_000, 2],
-    backlog: [1_000_000, 0, 2],
+    threadLimit: ['unlimited', 2],
+    backlog: ['unlimited', 0, 2],
     ports: [1, 2],
     synRetries: [0, 3],
     clients: [0, 8, population],
@@ -148,20 +148,20 @@ const rpc: Subject = {
     budgetReserve: 4,
   },
   values: {
-    calls: [0, 100],
+    calls: ['unlimited', 100],
     arrivalRate: loads(100, 1.5),
     clients: [5, 10, population],
     ...classes('executionTime'),
     replicas: [1, 2, 3],
     replySize: ['200B', '400B', 'uniform(100B, 1kB)'],
     layers: [1, 2],
-    attempts: [4, 2, 0],
+    attempts: [4, 2, 'unlimited'],
     timeoutFactor: [1, 2],
-    timeoutCap: [0, '70ms'],
-    backoffCap: [0, '20ms'],
+    timeoutCap: ['unlimited', '70ms'],
+    backoffCap: ['unlimited', '20ms'],
     delaySpread: ['0s', 'exponential(5ms)'],
-    bandwidth: ['1Mbps', '10Mbps', 0],
-    linkQueue: [0, 1],
+    bandwidth: ['1Mbps', '10Mbps', 'unlimited'],
+    linkQueue: ['unlimited', 1],
     outageStart: [0, '400ms'],
     outageLength: [0, '300ms'],
     outageServers: [0, 1],
@@ -177,11 +177,11 @@ const rpc: Subject = {
     'network.latency': ['none', '5ms'],
   },
   window: { warmUp: 0, horizon: 1.5 },
-  solved: [{ servers: 0, bandwidth: 0 }],
-  ample: ({ values }) => ({ warmUp: values['calls'] > 0 ? 0 : 3, horizon: 20 }),
+  solved: [{ servers: 'unlimited', bandwidth: 'unlimited' }],
+  ample: ({ values }) => ({ warmUp: values['calls'] !== 'unlimited' ? 0 : 3, horizon: 20 }),
   latencies(p) {
     const losses = { requestLoss: 0.1, replyLoss: 0.1, ackLoss: 0.1 }
-    const lineValues = { latency: '5ms', delaySpread: '0s', bandwidth: 0, linkQueue: 0, ...losses }
+    const lineValues = { latency: '5ms', delaySpread: '0s', bandwidth: 'unlimited', linkQueue: 'unlimited', ...losses }
     if (p['hedgeAfter'] !== 'unlimited' && p['hedgeCancel'])
       return 'on a network, a cancellation is a message that can be lost'
     return { own: lineValues, network: { 'network.latency': '5ms', 'network.loss': 0.1 } }

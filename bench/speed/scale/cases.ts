@@ -198,11 +198,12 @@ const onSites = (sites: number, level: string): Run['parameters'] => ({
 })
 
 export const cases: readonly Case[] = [
-  ...casesOf(
-    policies.balancing,
-    (policy) => ['front.policy', balanced(policy === 'weighted' ? weights : {})],
-    ownBalancing,
-  ),
+  ...casesOf(policies.balancing, () => ['front.policy', balanced({})], ownBalancing),
+  {
+    name: `${policies.balancing.name}/weights`,
+    ...balanced(weights),
+    policy: { parameter: 'front.policy', builtIn: 'round-robin' },
+  },
   ...Object.entries({
     'random by weight': { policy: 'random', ...weights },
     'best-of-2 by weight': { policy: 'best-of-2', ...weights },

@@ -99,7 +99,7 @@ run: { warmUp: 0s`,
     data: 'one serial client, whose latency is drawn once and may exceed its time-out',
     study: `model: rpc/retries
 network: { latency: exponential(20ms) }
-fix: { attempts: 1, servers: 0, load: closed, clients: 1, think: 100ms }
+fix: { attempts: 1, servers: unlimited, load: closed, clients: 1, think: 100ms }
 run: { warmUp: 2s, horizon: 22s`,
     metric: 'success',
     trials: 140,

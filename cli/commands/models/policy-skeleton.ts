@@ -76,8 +76,8 @@ export async function policySkeleton(given: string, asked: string | undefined, s
     ...(study === undefined ? { model: called } : { zones, defaults, system, faults, run }),
     ...(others.length > 0 && { fix: Object.fromEntries(others) }),
   }
-  // "weighted" is another name for round-robin, and processor sharing excludes many settings of a station.
-  const levels = choices.filter((choice) => !['weighted', 'processor-sharing'].includes(choice))
+  // Processor sharing excludes many settings of a station.
+  const levels = choices.filter((choice) => choice !== 'processor-sharing')
   const lines = [
     `vary:\n  ${name}: [${[...levels, `./${stem}.ts`].join(', ')}]`,
     `charts:\n  - { id: policies, kind: bar, x: ${name}, y: ${metric} }`,

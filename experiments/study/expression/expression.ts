@@ -57,12 +57,11 @@ const order: Readonly<Record<string, (a: number, b: number) => boolean>> = {
  * Reads an expression: numbers with or without units (`10ms`), texts in quotes, names, `+ - * / % **`, comparisons,
  * `and or not`, `a ? b : c`, parentheses, and functions. Nothing else can be written, and nothing is executed.
  * @param names the names it may use
- * @param limits see `Names`
  * @throws {ExpressionProblem} with the place of the first mistake
  */
-export function parseExpression(text: string, names: readonly string[], limits: readonly string[] = []): Expression {
+export function parseExpression(text: string, names: readonly string[]): Expression {
   const tree = readTree(text, names)
-  const run = compile(tree, { names, limits })
+  const run = compile(tree, { names })
   return {
     text,
     names: namesIn(tree),
@@ -101,8 +100,6 @@ export interface Names {
   readonly names: readonly string[]
   /** The names that are numbers in some scopes and texts in others, such as a load that may change in time. */
   readonly mixed?: readonly string[]
-  /** The names for which 0 stands for `unlimited`. They compare as that with anything but a written 0. */
-  readonly limits?: readonly string[]
   /** Lets the caller compile a node of the tree itself. It is tried first on each node, and gives undefined to pass. */
   readonly read?: ((tree: Tree) => Run | undefined) | undefined
 }
@@ -119,13 +116,7 @@ export function compile(tree: Tree, scope: Names): Run {
   if (kind === 'name') return named(tree, scope)
   if (kind === 'selection')
     throw new ExpressionProblem(`"${token.text}": only metrics in claims can have a condition in brackets`, token.at)
-  const isComparison = kind === 'sign' && /^[<>=!]=|^[<>]$/.test(token.text)
-  const readsLimits = isComparison && operands.every((operand) => operand.token.value !== 0)
-  const runs = operands.map((operand): Run => {
-    const run = compile(operand, scope)
-    const isLimit = readsLimits && operand.kind === 'name' && scope.limits?.includes(operand.token.text)
-    return isLimit ? (values) => (run(values) === 0 ? 'unlimited' : run(values)) : run
-  })
+  const runs = operands.map((operand) => compile(operand, scope))
   if (kind === 'call') return called(tree, runs)
   const isMixed = operands.some((operand) => operand.kind === 'name' && scope.mixed?.includes(operand.token.text))
   return computed(tree, runs, isMixed)

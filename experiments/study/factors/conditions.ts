@@ -31,7 +31,6 @@ export function pointFilter(study: Place, content: StudyContent, model: Model, f
   const { derive = {}, where, vary = {} } = content
   const parameters = Object.keys(model.parameters)
   const names = parameters.filter((name) => !Object.hasOwn(derive, name))
-  const limits = parameters.filter((name) => model.parameters[name]!.zeroIsUnlimited)
   const steps = Object.keys(derive).map((name) => {
     const place = study.at('derive', name)
     checkName(place, model)
@@ -39,11 +38,11 @@ export function pointFilter(study: Place, content: StudyContent, model: Model, f
     for (const [key, map] of Object.entries({ fix: fixed, vary }))
       if (Object.hasOwn(map, name))
         throw place.keyError(`"${name}" is derived here and also given under "${key}"; remove one of the two`)
-    const compute = compile(place, names, limits)
+    const compute = compile(place, names)
     names.push(name)
     return { name, place, compute }
   })
-  const condition = where === undefined ? undefined : compile(study.at('where'), names, limits)
+  const condition = where === undefined ? undefined : compile(study.at('where'), names)
   const set = Object.keys(derive).filter((name) => parameters.includes(name))
 
   const scopeOf = (row: Assignment): Assignment => {
@@ -98,11 +97,7 @@ function warnIfUnused(place: Place, parameters: readonly string[]): void {
 }
 
 /** The expression or function at a place, as a function that says at which row it fails. */
-function compile(
-  place: Place,
-  names: readonly string[],
-  limits: readonly string[],
-): (scope: Assignment, row: Assignment) => PlainValue {
+function compile(place: Place, names: readonly string[]): (scope: Assignment, row: Assignment) => PlainValue {
   const guard = <T>(compute: () => T, row: Assignment = {}): T => {
     try {
       return compute()
@@ -112,8 +107,7 @@ function compile(
     }
   }
   const given = place.value as PlainValue | ModuleFunction
-  const expression =
-    typeof given === 'function' ? { evaluate: given } : guard(() => parseExpression(`${given}`, names, limits))
+  const expression = typeof given === 'function' ? { evaluate: given } : guard(() => parseExpression(`${given}`, names))
   return (scope, row) => guard(() => expression.evaluate(scope), row)
 }
 

@@ -31,7 +31,7 @@ import type { StudyContent } from '../schema/schema.ts'
 import { explaining, readEach, StudyError } from '../text/study-error.ts'
 import type { StudyPath } from '../text/text.ts'
 import { unusedKeys } from './unused-keys.ts'
-import { noFactor, noParameter, parameterAt, readValues, tellOfZeros } from './values.ts'
+import { noFactor, noParameter, parameterAt, readValues } from './values.ts'
 import { countLimits } from '../../../models/framework/values/limits.ts'
 
 /** The design points of a study and how they came about. */
@@ -132,7 +132,6 @@ export function readFactors(place: Place, content: StudyContent, model: Model, s
     if (Object.hasOwn(fix, name))
       throw at.keyError(`"${name}" is varied here and also fixed under "fix"; remove one of the two`)
     const factor = readFactor(at, parameter, spans)
-    if (!JSON.stringify(at.value).includes('unlimited')) tellOfZeros(at, parameter, factor.levels)
     return together.flat().includes(name) ? factor : withoutRepeats(at, factor)
   })
 }
@@ -226,7 +225,6 @@ function described({ name, parameter, levels }: DesignFactor, leader: string, ro
     name,
     unit: parameter.unit,
     levels: inOrder([...all], declared),
-    ...(parameter.zeroIsUnlimited && all.has(0) && { zeroIsUnlimited: true }),
     ...(leader !== name && { follows: leader }),
     ...(declared.length < levels.length && { steps: levels.length }),
   }

@@ -5,8 +5,6 @@ import { noNetwork } from '../network.ts'
 import { choices, isMap, type Place } from '../text/place.ts'
 import { readEach } from '../text/study-error.ts'
 import { knownElsewhere } from '../schema/unknown-key.ts'
-import { tellOfFile } from '../../../models/framework/parameters/data/input-texts.ts'
-import { zeroWarning } from '../../../models/framework/parameters/parameter.ts'
 
 /**
  * A map from parameters to one value each, such as `fix`, read by the parameters.
@@ -14,18 +12,8 @@ import { zeroWarning } from '../../../models/framework/parameters/parameter.ts'
  */
 export function readValues(map: Place, given: object | undefined, model: Model): Record<string, PlainValue> {
   const places = Object.keys(given ?? {}).map((name) => map.at(name))
-  const read = (place: Place): [string, PlainValue] => {
-    const parameter = parameterAt(place, model)
-    tellOfZeros(place, parameter, [place.value])
-    return [place.key, place.readAs(parameter)]
-  }
+  const read = (place: Place): [string, PlainValue] => [place.key, place.readAs(parameterAt(place, model))]
   return Object.fromEntries(readEach(places, read))
-}
-
-/** Warns of a 0 that means no limit. */
-export function tellOfZeros({ source, path, key }: Place, parameter: Parameter, written: readonly unknown[]): void {
-  const [text] = written.flatMap((value) => zeroWarning(key, parameter, value) ?? [])
-  if (text !== undefined) tellOfFile(`${source.file}:${source.place(path)?.line ?? 1}: ${text}`)
 }
 
 /**

@@ -113,8 +113,7 @@ class Reader {
     this.#metrics = metrics
     this.#levels = factors
     this.#kinds = kinds
-    const limits = factors.flatMap(({ name, zeroIsUnlimited }) => (zeroIsUnlimited ? name : []))
-    this.#factors = { names, limits, mixed: names.filter((name) => kinds.get(name) === undefined) }
+    this.#factors = { names, mixed: names.filter((name) => kinds.get(name) === undefined) }
     this.#guard = guard
   }
 

@@ -14,8 +14,6 @@ import { explaining } from '../text/study-error.ts'
 import { unusedKeys } from '../factors/unused-keys.ts'
 import type { ParameterValues } from '../../../models/framework/parameters/parameter.ts'
 import { replacingFaults } from '../../../models/framework/model/fields.ts'
-import { tellOfFile } from '../../../models/framework/parameters/data/input-texts.ts'
-import { zeroWarning } from '../../../models/framework/parameters/parameter.ts'
 
 /** What may differ from the defaults of the model. */
 export interface SingleRunOptions {
@@ -96,10 +94,6 @@ export function studyOfRun(found: FoundModel, options: SingleRunOptions, written
   // Files are read now, and known by their content from then on.
   const first = written?.valuesAt({}) ?? resolveParameters(model, options.parameters).values
   refuseReplaced(model, options.parameters, first)
-  for (const [name, value] of Object.entries(options.parameters)) {
-    const warning = zeroWarning(name, model.parameters[name]!, value)
-    if (warning !== undefined) tellOfFile(warning)
-  }
   // What a study sets may be for its other design points.
   const unused = unusedKeys(model, [first]).find(({ name }) => Object.hasOwn(options.parameters, name))
   if (unused !== undefined) throw new Error(unused.text)

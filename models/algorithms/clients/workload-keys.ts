@@ -59,7 +59,7 @@ export function withSuccess<Known extends LongRun<'rejection'>>(known: Known): K
 
 const slowdown = 'the latency of a successful request divided by its work'
 const ofSlowdown = { unit: '1', kind: 'number', best: 'smallest', normalisedTime: true } as const
-/** These are reported without a request once `class` is set: see `withNamesInUse`. */
+/** These are reported without a request once `class` is set: see `withClassesInUse`. */
 const perClass = { by: 'class', onRequest: true } as const
 
 export const classMetrics = {

@@ -15,7 +15,7 @@ async function run(name: string, parameters: object, horizon = Infinity): Promis
 const chord = { nodes: 64, keys: 0, lookups: 300 }
 const lookups = ['meanHops', 'meanLatency', 'failedShare']
 const swarm = { leechers: 12, fileSize: '2MB', pieces: 20 }
-const lossless = { requestLoss: 0, replyLoss: 0, bandwidth: 0 }
+const lossless = { requestLoss: 0, replyLoss: 0, bandwidth: 'unlimited' }
 
 describe('on a constant latency, a model agrees with its form without a network', () => {
   it.each([

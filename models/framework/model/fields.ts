@@ -23,7 +23,7 @@ import type { Model } from './declaration.ts'
 import { latencyKey, withLatencyKeys } from './latency-keys.ts'
 import { withFieldsApplied } from './resolve.ts'
 import { classField, withClassEntries } from '../parameters/by-class.ts'
-import { withNamesInUse } from './common-names.ts'
+import { withClassesInUse } from './common-names.ts'
 
 /**
  * The field that a name stands for, unless it is a parameter or metric already.
@@ -72,7 +72,7 @@ export function withFieldsOf(
   named: readonly string[] = [],
 ): Model {
   const names = new Set([...settings.flatMap(Object.keys), ...named])
-  const model = withNamesInUse(declared, [...names])
+  const model = withClassesInUse(declared, [...names])
   const levelsOf = (name: string): PlainValue[] => {
     const { parse, default: usual } = model.parameters[name]!
     const given = new Set(settings.map((values) => values[name]).filter((value) => value !== undefined))

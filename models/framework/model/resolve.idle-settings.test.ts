@@ -30,7 +30,7 @@ describe('a setting without effect', () => {
   })
 
   it('is what a list has beyond the things that its entries are for', () => {
-    const web = { part: 'balancer', policy: 'weighted', weights: '3:1:2', calls: 'db' }
+    const web = { part: 'balancer', policy: 'round-robin', weights: '3:1:2', calls: 'db' }
     const db = { part: 'station', copies: 2 }
     expect(told({ clients, web, db })).toEqual([
       '"web.weights" is 3:1:2, 3 numbers, and web calls 2 services: the last has no effect.',

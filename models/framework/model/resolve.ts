@@ -71,15 +71,7 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
     values,
     joinedRows(values, (name) => model.parameters[name]!.unit === '1/s'),
   )
-  for (const name of names) {
-    const parameter = model.parameters[name]!
-    const { isSameAs: other = name, format } = parameter
-    if (values[other] !== values[name]) {
-      const reason = `${name} and ${other} are two names of one parameter, but have the values ${format(values[name]!)} and ${format(values[other]!)}. Use one name.`
-      throw new ParameterError(`Model "${model.name}": ${reason}`, { reason, about: { name } })
-    }
-    resolveInto(resolved, name, parameter, values[name]!)
-  }
+  for (const name of names) resolveInto(resolved, name, model.parameters[name]!, values[name]!)
   const changes = model.changesByFields?.(values) ?? {}
   if (Array.isArray(changes)) {
     const reason = `${changes.join(': ')}.`

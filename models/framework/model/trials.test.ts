@@ -46,7 +46,7 @@ it('counts the calls of a serial client that seldom calls', () => {
 })
 
 it('counts independent calls only if they have had the time to fail', () => {
-  const calls = { servers: 0, bandwidth: 0, attempts: 2, requestLoss: 1e-9, replyLoss: 0 }
+  const calls = { servers: 'unlimited', bandwidth: 'unlimited', attempts: 2, requestLoss: 1e-9, replyLoss: 0 }
   expect(trialsOf(retries, 'success', { ...calls, timeout: 0.1 }, 40).trials).toBeGreaterThan(3000)
   expect(trialsOf(retries, 'success', { ...calls, timeout: 30 }, 40).trials).toBeLessThan(5)
 })

@@ -9,6 +9,7 @@ export function defaultOf(parameters: Parameters, name: string, given: Readonly<
   const parameter = parameters[name]!
   const { inherits, field } = parameter
   if (field?.stated !== undefined) return field.stated((other) => given[other] ?? defaultOf(parameters, other, given))
+  if (parameter.implied !== undefined) return parameter.implied(given)
   if (inherits !== undefined) return (given[inherits] as PlainValue) ?? defaultOf(parameters, inherits, given)
   if (parameter.yieldsTo?.some((other) => (given[other] ?? 'none') !== 'none')) return 'none'
   if (parameter.defaultBy === undefined) return parameter.default

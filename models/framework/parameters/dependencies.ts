@@ -8,7 +8,7 @@ export type Setting<P extends Parameters = Parameters> = {
 }
 
 /**
- * The settings that a parameter needs in order to have an effect: `{ weights: { policy: 'weighted' } }`. In a list, any one is
+ * The settings that a parameter needs in order to have an effect: `{ think: { load: 'closed' } }`. In a list, any one is
  * enough.
  */
 export type Dependencies<P extends Parameters = Parameters> = {

@@ -15,7 +15,7 @@ export const parameterGroups: Readonly<Record<string, Readonly<Record<string, st
   'rpc/retries': {
     'Main parameters': 'semantics arrivalRate requestLoss replyLoss latency timeout attempts executionTime servers',
     Workload: 'load clients think class byClass calls layers replicas',
-    Network: 'ackLoss delaySpread bandwidth queueLimit requestSize replySize ackSize',
+    Network: 'ackLoss delaySpread bandwidth linkQueue requestSize replySize ackSize',
     Retries:
       'timeoutPolicy timeoutFactor timeoutCap backoff backoffBase backoffFactor backoffCap jitter hedgeAfter hedgeCancel',
     Overload: 'deadline propagateDeadline retryBudget budgetReserve breakerFailures breakerPause',

@@ -108,10 +108,9 @@ describe('a limit', () => {
     expect(() => limit.parse(-1)).toThrow(ValueProblem)
   })
 
-  it('is read as 0 where 0 means no limit, so both spellings give the same runs', () => {
-    const queue = integer({ default: 0, unit: 'packets', min: 0, unlimited: 0, doc })
-    expect(queue.expects).toBe('an integer >= 0 (unit packets), or unlimited (the same as 0)')
-    for (const input of ['unlimited', Infinity, 0]) expect(queue.parse(input)).toBe(0)
+  it('is never another word for 0', () => {
+    expect(limit.resolve(limit.parse(0))).toBe(0)
+    expect(() => integer({ default: 0, unit: 'packets', unlimited: 0 as never, doc })).toThrow('expected true or false')
   })
 
   it('is a number where the parameter does not say otherwise', () => {

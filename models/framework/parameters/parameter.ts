@@ -39,6 +39,8 @@ export interface Parameter<T = unknown> {
   readonly defaultBy?: readonly { readonly name: string; readonly values: Readonly<Record<string, PlainValue>> }[]
   /** Another parameter whose value it takes unless it is given. */
   readonly inherits?: string
+  /** @internal Its default, where the given values of other parameters imply it. */
+  implied?(given: Readonly<Record<string, unknown>>): PlainValue
   /** Other parameters that exclude it. If one of them has a value, its default is `none`. */
   readonly yieldsTo?: readonly string[]
   /** What it accepts, as a noun phrase: `an integer >= 1 (unit servers)`. */
@@ -78,10 +80,6 @@ export interface Parameter<T = unknown> {
   varying?(value: PlainValue): unknown
   /** @internal For `byClass`: the parameters for which a class may have its own values. */
   readonly classKeys?: Parameters
-  /** @internal Present if its value 0 means no limit. */
-  readonly zeroIsUnlimited?: true
-  /** @internal Another name of the same parameter, which must have the same value. */
-  readonly isSameAs?: string
   /** A sentence that says what is wrong with a value as `build` would receive it, or undefined when it is sound. */
   problem?(value: T, name: string): string | undefined
   /** The value as a person would write it; `parse` reads it back to the same value. */
@@ -118,11 +116,8 @@ interface Measured extends Documented {
 }
 
 export interface Limit {
-  /**
-   * Whether the word `unlimited` is accepted too: `build` then receives Infinity. Default: whether it is the default.
-   * Give 0 for a parameter in which 0 means no limit: the word is then read as 0.
-   */
-  unlimited?: boolean | 0
+  /** Whether the word `unlimited` is accepted too: `build` then receives Infinity. Default: whether it is the default. */
+  unlimited?: boolean
 }
 
 const measured = { doc: true, default: true, unit: true, min: true, max: true, unlimited: true } as const
@@ -217,12 +212,13 @@ function numeric(
   accepts: (value: number) => boolean,
 ): Parameter<number> {
   const { unlimited = options.default === UNLIMITED } = options
+  if (typeof unlimited !== 'boolean') throw new TypeError(`${kind}: unlimited is ${unlimited}: expected true or false`)
   const noun = kind === 'real' ? 'a number' : 'an integer'
   const quantity = describeQuantity(options.unit, rangeText(options), noun, examplesIn(options, accepts))
-  const expects = unlimited === false ? quantity : `${quantity}, or ${UNLIMITED}${unlimited ? '' : ' (the same as 0)'}`
+  const expects = unlimited ? `${quantity}, or ${UNLIMITED}` : quantity
   const parse = (input: unknown): PlainValue => {
     // A word and not Infinity is what goes into files: JSON has no infinities.
-    if (unlimited !== false && (input === UNLIMITED || input === Infinity)) return unlimited && UNLIMITED
+    if (unlimited && (input === UNLIMITED || input === Infinity)) return UNLIMITED
     // The parameter knows its range, the quantity does not.
     const value =
       typeof input === 'string' ? expecting(input, expects, () => parseQuantity(input, options.unit)) : input
@@ -233,19 +229,8 @@ function numeric(
   }
   const resolve = (value: PlainValue): number => (value === UNLIMITED ? Infinity : (value as number))
   const format = (value: PlainValue): string =>
-    value === UNLIMITED || value === unlimited ? UNLIMITED : formatQuantity(value as number, options.unit)
-  return {
-    ...define(kind, options, expects, parse, resolve, format),
-    ...(unlimited === 0 && { zeroIsUnlimited: true }),
-  }
-}
-
-/** A warning if a user has written 0 for a parameter that reads it as no limit, since a limit of 0 may be meant. */
-export function zeroWarning(name: string, parameter: Parameter, written: unknown): string | undefined {
-  if (!parameter.zeroIsUnlimited || written === UNLIMITED || written === Infinity) return undefined
-  return caught(ValueProblem, () => parameter.parse(written)) === 0
-    ? `${name} is 0, which means no limit here. To say so, write ${UNLIMITED}.`
-    : undefined
+    value === UNLIMITED ? UNLIMITED : formatQuantity(value as number, options.unit)
+  return define(kind, options, expects, parse, resolve, format)
 }
 
 /** A limit for which products write 0 to mean none: 0 is read as `unlimited`. */

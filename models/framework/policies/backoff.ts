@@ -26,7 +26,7 @@ export interface BackoffSettings {
   readonly backoffBase: number
   /** The multiplier from one retry to the next. */
   readonly backoffFactor: number
-  /** The longest delay, s; 0: no limit. */
+  /** The longest delay, s; Infinity: no limit. */
   readonly backoffCap: number
   /** A named scheme, or a fraction of the delay each way; if negative, downwards only. */
   readonly jitter: 'none' | 'full' | 'equal' | 'decorrelated' | number
@@ -39,8 +39,7 @@ export interface BackoffSettings {
  */
 const growing = (next: (delay: number, settings: BackoffSettings) => number) => ({
   start({ settings, random }: PolicyContext<BackoffSettings, {}, {}>): BackoffPolicy {
-    const { backoffBase: base, jitter } = settings
-    const cap = settings.backoffCap > 0 ? settings.backoffCap : Infinity
+    const { backoffBase: base, backoffCap: cap, jitter } = settings
     if (base === 0) return { choose: () => 0 }
     if (jitter === 'decorrelated')
       return { choose: (_attempt, _failure, previous) => Math.min(cap, random.uniform(base, 3 * (previous || base))) }

@@ -439,7 +439,6 @@ const builtIn = {
   'best-of-2': bestOf(2),
   'best-of-3': bestOf(3),
   'best-of-5': bestOf(5),
-  weighted: { start: roundRobin },
   hash: { start: hash },
   'peak-ewma': { start: peakEwma },
   'least-work-left': { start: leastWorkLeft },

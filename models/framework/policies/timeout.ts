@@ -28,7 +28,7 @@ export interface TimeoutSettings {
   readonly timeout: number
   /** The multiplier from one attempt to the next. */
   readonly timeoutFactor: number
-  /** The longest time-out, s; 0: no limit. */
+  /** The longest time-out, s; Infinity: no limit. */
   readonly timeoutCap: number
 }
 
@@ -65,10 +65,9 @@ export const timeout = defineDecision<TimeoutPolicy, TimeoutSettings, 'fixed'>({
   builtIn: {
     fixed: {
       start({ settings }) {
-        const cap = settings.timeoutCap > 0 ? settings.timeoutCap : Infinity
         return {
           choose: (attempt, previous) =>
-            attempt === 1 ? settings.timeout : Math.min(cap, previous * settings.timeoutFactor),
+            attempt === 1 ? settings.timeout : Math.min(settings.timeoutCap, previous * settings.timeoutFactor),
         }
       },
     },

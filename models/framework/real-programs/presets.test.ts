@@ -111,7 +111,7 @@ describe('gRPC', () => {
       clients: 1,
       think: 'deterministic(1s)',
       latency: 0,
-      bandwidth: 0,
+      bandwidth: 'unlimited',
       errorShare: 1,
     }
     const { requestRate, retryWait } = await run({ ...late, ...client, ...given }, 10 * (1 + time) + 0.5)

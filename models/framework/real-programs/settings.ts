@@ -185,7 +185,7 @@ const failing = (errorShare: number, load: Setting = { arrivalRate: 5 }): Settin
   like: 'grpc',
   ...load,
   latency: 0,
-  servers: 0,
+  servers: 'unlimited',
   executionTime: 'deterministic(0.1)',
   errorShare,
 })
@@ -415,7 +415,7 @@ const downFor5s = { ...overTcp, deadline: 30, 'network.faults': '[{kind: crash, 
 const restart: RealProgram = {
   product: grpc.product,
   model: grpc.model,
-  common: { like: 'grpc', servers: 0, executionTime: 'deterministic(0.1)' },
+  common: { like: 'grpc', servers: 'unlimited', executionTime: 'deterministic(0.1)' },
   run: { warmUp: 2, horizon: 32, replications: 6 },
   limits: { transmissions: 0.03, success: 0.03, meanLatency: 0.1 },
   settings: [

@@ -21,7 +21,7 @@ export function startCalls(sim: Simulation, p: Communication) {
     serviceTime: sim.tally('service'),
     throughput: sim.counter('calls'),
   }
-  const servers = new Resource(sim, { name: 'servers', capacity: p.servers === 0 ? p.clients : p.servers })
+  const servers = new Resource(sim, { name: 'servers', capacity: p.servers === Infinity ? p.clients : p.servers })
   const { headerBytes } = p
   const network = new PacketNetwork(sim, topologyOf(p), {
     headerBytes,

@@ -67,7 +67,7 @@ export const parameters = {
   reply: bytes('8kB', 'Mean size of a reply.'),
   sizes: choice(['exponential', 'constant'], 'Distribution of the sizes of requests and replies.'),
   service: durations('exponential(10ms)', 'Service time of a request at the server.'),
-  servers: count(0, 'servers', 'Maximum number of requests in service; 0 or unlimited: no limit.', { unlimited: 0 }),
+  servers: count('unlimited', 'servers', 'Maximum number of requests in service.'),
   clients: count(1, 'clients', 'Number of closed-loop clients, n.', { max: 10_000 }),
   think: durations('exponential(100ms)', 'Think time of a client between a reply and its next request.'),
   processors: count(8, 'processors', 'Number of processors in a broadcast, P in the LogP model.', { max: 100_000 }),

@@ -73,7 +73,7 @@ function responseTime(p: Communication): number {
 function closedNetwork(p: Communication): { bus: number; server: number } {
   if (p.operation !== 'call') return unknown
   const { bandwidth, latency } = pathOf(p)
-  const queuesAtServer = p.servers > 0 && p.servers < p.clients
+  const queuesAtServer = p.servers < p.clients
   if (queuesAtServer && (p.servers > 1 || p.service.name !== 'exponential')) return unknown
   const shared = isShared(p)
   const alike = p.sizes === 'exponential' && p.request === p.reply

@@ -9,7 +9,7 @@ import {
   type Topology,
 } from '../../../engine/index.ts'
 import { jainIndex } from '../../algorithms/formulas/fairness.ts'
-import { limitOf, type Sharing } from './parameters.ts'
+import type { Sharing } from './parameters.ts'
 import { aloneRate } from './theory.ts'
 
 /**
@@ -57,7 +57,7 @@ export function startFlows(sim: Simulation, p: Sharing) {
       sim.stop()
     }
     seen.meanFlows.add(1)
-    return network.start(route, bytes, end, undefined, { rateLimit: limitOf(p), reverse })
+    return network.start(route, bytes, end, undefined, { rateLimit: p.rateLimit, reverse })
   }
 
   /** Starts a batch and samples its rates once all flows are active. */

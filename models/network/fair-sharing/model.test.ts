@@ -97,7 +97,9 @@ describe('flows that arrive', () => {
   })
 
   it('come in the same sizes whatever the limit, so that nobody is faster with a lower one', () => {
-    const times = [0, 50e6, 20e6, 10e6].map((rateLimit) => run({ rateLimit, flowRate: 50 }, 50)['meanTransferTime']!)
+    const times = [Infinity, 50e6, 20e6, 10e6].map(
+      (rateLimit) => run({ rateLimit, flowRate: 50 }, 50)['meanTransferTime']!,
+    )
     expect(times).toEqual(times.toSorted((a, b) => a - b))
   })
 })

@@ -27,7 +27,7 @@ export const parameters = {
     max: 1_000_000,
   }),
   size: law({ default: 'exponential(125kB)', unit: 'B', doc: 'Size of a flow.' }),
-  rateLimit: bandwidth(0, 'Maximum rate of each flow, r; 0 or unlimited: no limit.', { min: 0, unlimited: 0 }),
+  rateLimit: bandwidth('unlimited', 'Maximum rate of each flow, r.'),
   bandwidth: bandwidth('100Mbps', 'Bandwidth of the links, C.'),
   otherBandwidth: bandwidth('100Mbps', "Bandwidth of a chain's links after the first, or of dumbbell access links."),
   latency: duration(0, 'Delay of each link; a flow starts using bandwidth after the total delay of its route.'),
@@ -49,11 +49,6 @@ export function parametersProblem(p: Sharing): string | undefined {
   return p.size.mean <= 0 || p.size.name === 'normal' || p.size.name === 'poisson'
     ? `size is ${String(p.size)}: expected a distribution of sizes > 0`
     : undefined
-}
-
-/** Rate limit of a flow, bit/s; Infinity for none. */
-export function limitOf({ rateLimit }: Sharing): number {
-  return rateLimit === 0 ? Infinity : rateLimit
 }
 
 /** Parameters that take effect only with certain values of others. */

@@ -1,6 +1,6 @@
 import { type OpenQueue, timeOf } from '../../framework/run-length/open-queue.ts'
 import { whereKnown } from '../../algorithms/formulas/where-known.ts'
-import { limitOf, type Sharing } from './parameters.ts'
+import type { Sharing } from './parameters.ts'
 
 /** The closed forms of the metrics. */
 export const formulas = whereKnown({ meanTransferTime, slowdown, meanFlows, utilisation, shortRate, longRate })
@@ -16,7 +16,7 @@ function load(p: Sharing): number {
 /** The shared link as a queue: flows with a rate limit r see C / r servers. */
 export function openQueues(p: Sharing): OpenQueue[] {
   if (!isOneQueue(p)) return []
-  const limit = Math.min(limitOf(p), p.bandwidth)
+  const limit = Math.min(p.rateLimit, p.bandwidth)
   return [{ rate: p.flowRate, service: timeOf(p.size, 8 / limit), servers: p.bandwidth / limit }]
 }
 
@@ -31,7 +31,7 @@ function flowsSharing(p: Sharing): number {
   if (!isOneQueue(p)) return NaN
   const rho = load(p)
   if (rho >= 1) return NaN
-  const limit = Math.min(limitOf(p), p.bandwidth)
+  const limit = Math.min(p.rateLimit, p.bandwidth)
   const offered = (p.flowRate * p.size.mean * 8) / limit
   let weight = 1
   let total = 1
@@ -73,7 +73,7 @@ function commonRate(p: Sharing): number {
  */
 function slowdown(p: Sharing): number {
   if (p.load === 'batch') return aloneRate(p) / commonRate(p)
-  const alone = (p.size.mean * 8) / Math.min(limitOf(p), p.bandwidth)
+  const alone = (p.size.mean * 8) / Math.min(p.rateLimit, p.bandwidth)
   return flowsSharing(p) / p.flowRate / alone
 }
 
@@ -90,7 +90,7 @@ function utilisation(p: Sharing): number {
 function shortRate(p: Sharing): number {
   if (p.load !== 'batch' || p.preset !== 'max-min' || endsBeforeLong(p)) return NaN
   const { width, flows, bandwidth, otherBandwidth } = p
-  const limit = limitOf(p)
+  const limit = p.rateLimit
   switch (p.pattern) {
     case 'single':
       return Math.min(limit, bandwidth / flows)
@@ -113,21 +113,21 @@ function shortRate(p: Sharing): number {
 function longRate(p: Sharing): number {
   if (p.load !== 'batch' || p.preset !== 'max-min' || p.pattern !== 'parking-lot' || endsBeforeLong(p)) return NaN
   const scarcest = p.width === 1 ? p.bandwidth : Math.min(p.bandwidth, p.otherBandwidth)
-  return Math.min(limitOf(p), scarcest / (p.longFlows + p.flows))
+  return Math.min(p.rateLimit, scarcest / (p.longFlows + p.flows))
 }
 
 /** Whether the short flows of a parking lot end before the long ones start, so that all are never active together. */
 function endsBeforeLong(p: Sharing): boolean {
   const { pattern, width, size, latency, flows, bandwidth, otherBandwidth } = p
   if (pattern !== 'parking-lot' || width === 1 || latency === 0 || size.variance > 0) return false
-  const fastest = Math.min(limitOf(p), Math.max(bandwidth, otherBandwidth) / flows)
+  const fastest = Math.min(p.rateLimit, Math.max(bandwidth, otherBandwidth) / flows)
   return (size.mean * 8) / fastest <= (width - 1) * latency
 }
 
 /** Rate of a flow that has its route to itself, bit/s. */
 export function aloneRate(p: Sharing, long = false): number {
   const crossesOthers = p.pattern === 'dumbbell' || (long && p.width > 1)
-  return Math.min(limitOf(p), p.bandwidth, crossesOthers ? p.otherBandwidth : Infinity)
+  return Math.min(p.rateLimit, p.bandwidth, crossesOthers ? p.otherBandwidth : Infinity)
 }
 
 /** Whether flows arrive and share by max-min, and no link but the shared one ever holds one back. */

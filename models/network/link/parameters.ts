@@ -13,8 +13,6 @@ import {
   share,
 } from '../../framework/model/definition.ts'
 
-const noLimit = { unlimited: 0 } as const
-
 /** What the model takes; see the README for the table. */
 export const parameters = {
   packetRate: rate(100, 'Arrival rate of packets (Poisson), lambda.'),
@@ -24,8 +22,8 @@ export const parameters = {
   latency: duration('10ms', 'Propagation delay of each link, d.'),
   hops: count(1, 'links', 'Number of links in the chain, H.', { max: 100 }),
   redraw: boolean("Whether a packet's size is resampled at each link (Kleinrock's independence assumption)."),
-  room: count(0, 'packets', 'Link buffer K, including the packet being sent; 0 or unlimited: no limit.', noLimit),
-  roomBytes: bytes(0, 'Link buffer in bytes, excluding the packet being sent; 0 or unlimited: no limit.', noLimit),
+  room: count('unlimited', 'packets', 'Link buffer K, including the packet being sent.'),
+  roomBytes: bytes('unlimited', 'Link buffer in bytes, excluding the packet being sent.', { min: 1 }),
   queue: choice(['drop-tail', 'red', 'codel'], 'Queue management: drop when full, or drop early with RED or CoDel.'),
   redMin: amount(5, 'packets', 'RED minimum threshold: average queue length at which drops start.'),
   redMax: amount(15, 'packets', 'RED maximum threshold: mean queue length at which all arrivals are dropped.', {
@@ -58,10 +56,7 @@ export function parametersProblem(p: LinkChain): string | undefined {
 
 /** The queue of a link as the engine takes it. */
 export function queueOf(p: LinkChain): NonNullable<LinkOptions['queue']> {
-  const limits = {
-    packets: p.room === 0 ? Infinity : p.room - 1,
-    bytes: p.roomBytes === 0 ? Infinity : p.roomBytes,
-  }
+  const limits = { packets: p.room - 1, bytes: p.roomBytes }
   if (p.queue === 'red') {
     const { redMin: minThreshold, redMax: maxThreshold, redProbability: maxProbability, redWeight: weight } = p
     return { kind: 'red', minThreshold, maxThreshold, maxProbability, weight, ...limits }

@@ -29,7 +29,7 @@ function load(p: LinkChain): number {
 
 /** Whether packets are never dropped, however many wait. */
 function hasNoLimit(p: LinkChain): boolean {
-  return p.queue === 'drop-tail' && p.room + p.roomBytes === 0
+  return p.queue === 'drop-tail' && p.room === Infinity && p.roomBytes === Infinity
 }
 
 /** The first link, if its buffer is unlimited; later links are offered no more load than it is. */
@@ -49,9 +49,9 @@ const unknown = { wait: NaN, queue: NaN, busy: NaN, drops: NaN }
  *   - rho)); M/G/1/K as in `finiteQueue`
  */
 function firstLink(p: LinkChain): typeof unknown {
-  if (p.queue !== 'drop-tail' || p.roomBytes > 0) return unknown
+  if (p.queue !== 'drop-tail' || p.roomBytes < Infinity) return unknown
   const rho = load(p)
-  if (p.room === 0) {
+  if (p.room === Infinity) {
     if (rho >= 1 || !Number.isFinite(p.size.variance)) return unknown
     const mean = transmissionTime(p)
     const perByte = 8 / p.bandwidth
@@ -100,7 +100,7 @@ function throughput(p: LinkChain): number {
 function meanDelay(p: LinkChain): number {
   const { wait } = firstLink(p)
   if (onlyFirstQueues(p)) return wait + p.hops * (transmissionTime(p) + p.latency)
-  if (Number.isNaN(wait) || !(p.redraw && isExponential(p) && p.room === 0 && p.lossBurst === 1)) return NaN
+  if (Number.isNaN(wait) || !(p.redraw && isExponential(p) && p.room === Infinity && p.lossBurst === 1)) return NaN
   let sum = p.hops * p.latency
   let rate = p.packetRate
   for (let hop = 0; hop < p.hops; hop++, rate *= 1 - p.loss) sum += 1 / (1 / transmissionTime(p) - rate)
@@ -109,7 +109,7 @@ function meanDelay(p: LinkChain): number {
 
 /** 99th percentile of the delay, s: known for one M/M/1 link, where the time in system is exponential. */
 function p99Delay(p: LinkChain): number {
-  if (p.hops > 1 || p.room > 0 || !isExponential(p)) return NaN
+  if (p.hops > 1 || p.room < Infinity || !isExponential(p)) return NaN
   return p.latency + math.ln(100) * (firstLink(p).wait + transmissionTime(p))
 }
 

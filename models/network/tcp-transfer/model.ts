@@ -31,7 +31,7 @@ export default defineModel({
   theory: { latency: theory.latency, throughput: theory.throughput, overhead: theory.overhead },
   run: { horizon: Infinity, replications: 3 },
   check: (p) =>
-    p.receiveWindow > 0 && p.receiveWindow < p.initialWindow
+    p.receiveWindow < p.initialWindow
       ? `receiveWindow = ${p.receiveWindow}: expected at least initialWindow = ${p.initialWindow}, or unlimited`
       : undefined,
   build(sim, p) {
@@ -45,9 +45,8 @@ export default defineModel({
 
     // Link 0 leads from the client to the server, link 1 brings the object.
     const topology = topologies.line(2, { latency: p.rtt / 2, bandwidth: p.bandwidth })
-    const packets = p.queue === 0 ? Infinity : p.queue
     const network = new PacketNetwork(sim, topology, {
-      link: (id) => (id === 1 ? { loss: p.loss, queue: { kind: 'drop-tail', packets } } : {}),
+      link: (id) => (id === 1 ? { loss: p.loss, queue: { kind: 'drop-tail', packets: p.queue } } : {}),
     })
 
     function* byPackets(): ProcessBody<number> {

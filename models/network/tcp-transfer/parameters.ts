@@ -18,7 +18,7 @@ const ownParameters = {
   rtt: duration('100ms', 'Round-trip propagation time, RTT.'),
   bandwidth: bandwidth('10Mbps', 'Bandwidth of the path in each direction, R.'),
   initialWindow: count(10, 'segments', 'Initial congestion window, w.'),
-  receiveWindow: count(0, 'segments', 'TCP receive window; 0 or unlimited: no limit.', { unlimited: 0 }),
+  receiveWindow: count('unlimited', 'segments', 'TCP receive window.'),
   delayedAcks: boolean('Whether the receiver acknowledges only every second segment (delayed ACKs).'),
   ackDelay: duration('200ms', 'Delayed-ACK timer: how long the acknowledgement of a single segment is held back.'),
   tlsRoundTrips: count(0, 'round trips', 'Round trips of the TLS handshake: 1 for TLS 1.3, 0 for no TLS.', {
@@ -29,7 +29,7 @@ const ownParameters = {
     ['tahoe', 'reno', 'newreno', 'cubic'],
     'TCP congestion control; used only if detail = packets. After a loss, "tahoe" returns to slow start, while "reno" and "newreno" halve the window (fast recovery). "cubic" is CUBIC with selective acknowledgements.',
   ),
-  queue: count(0, 'packets', "Size of the server's outgoing link buffer; 0 or unlimited: no limit.", { unlimited: 0 }),
+  queue: count('unlimited', 'packets', "Size of the server's outgoing link buffer."),
   minTimeout: duration('1s', 'Minimum retransmission time-out, if detail = packets.', { above: 0 }),
   transfers: count(1, 'transfers', 'Number of consecutive transfers in a run, each over a new connection.', {
     max: 10_000_000,

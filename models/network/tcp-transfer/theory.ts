@@ -9,7 +9,7 @@ export function pathOf(p: Transfer): Required<Omit<TcpPath, 'ackDelay'>> {
     rtt,
     bandwidth,
     initialWindow,
-    receiveWindow: receiveWindow === 0 ? Infinity : receiveWindow,
+    receiveWindow,
     segmentsPerAck: delayedAcks ? 2 : 1,
   }
 }
@@ -74,5 +74,5 @@ function squareRootUnit({ mss, rtt, loss, delayedAcks }: Transfer): number {
 
 function isExact({ detail, loss, headerBytes, queue, delayedAcks, flows, congestion }: Transfer): boolean {
   if (delayedAcks || detail === 'formula') return !delayedAcks
-  return loss === 0 && headerBytes === 0 && queue === 0 && flows === 1 && congestion !== 'cubic'
+  return loss === 0 && headerBytes === 0 && queue === Infinity && flows === 1 && congestion !== 'cubic'
 }

@@ -1,14 +1,6 @@
 import { bytes, count, type Resolved } from '../../framework/model/definition.ts'
 import { pathParameters } from '../../algorithms/anonymity/paths.ts'
 
-// No guards is a natural setting, and needs no warning.
-const { zeroIsUnlimited: _, ...guards } = count(
-  0,
-  'relays',
-  'Number of entry guards per sender: the fixed set of relays from which it picks its first hop. With 0 or unlimited, any relay can be the first hop.',
-  { min: 0, max: 1000, unlimited: 0 },
-)
-
 export const parameters = {
   ...pathParameters,
   relays: count(1000, 'relays', 'Number of relays that circuits are chosen from.', { max: 10_000_000 }),
@@ -17,7 +9,12 @@ export const parameters = {
     min: 0,
     max: 1000,
   }),
-  guards,
+  guards: count(
+    0,
+    'relays',
+    'Number of entry guards per sender: the fixed set of relays from which it picks its first hop. Without guards, any relay can be the first hop.',
+    { max: 1000 },
+  ),
   circuits: count(100, 'circuits', 'Number of circuits per sender; the sender is found if any is compromised.', {
     max: 1_000_000,
   }),

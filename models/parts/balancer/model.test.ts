@@ -87,15 +87,9 @@ describe('a balancer', () => {
   })
 
   it('weights each in its order, and begins with the first weight again', () => {
-    const [a = 0, b = 0, c = 0] = spread({ policy: 'weighted', weights: '1:8' }, 3, times(1000))
+    const [a = 0, b = 0, c = 0] = spread({ policy: 'round-robin', weights: '1:8' }, 3, times(1000))
     expect(b).toBeGreaterThan(700)
     expect(Math.abs(a - c)).toBeLessThan(60)
-    // The members of a list are known by name, whereas copies may come and go.
-    const sim = new Simulation({ seed: '1' })
-    const two = { name: 'balancer', policy: 'weighted', calls: stations(sim, 2).members }
-    expect(() => new Balancer(sim, { ...two, weights: '3:1:2' })).toThrow(
-      'balancer.weights is 3:1:2: expected 2 numbers, one for each service that it calls, or fewer.',
-    )
     expect(() => spread({ weights: '3:0' }, 2, [])).toThrow(
       'balancer.weights is "3:0": expected numbers > 0 separated by colons, such as 3:1.',
     )

@@ -10,7 +10,7 @@ const byLatency = policiesReading('latency')
 const choosing = {
   policy: policy(balancing, {
     default: 'least-loaded',
-    doc: 'Load-balancing policy, which picks the service for each job; weighted is another name for round-robin.',
+    doc: 'Load-balancing policy, which picks the service for each job.',
   }),
   weights: weights({
     default: '1',
@@ -171,7 +171,6 @@ export function check(p: Settings & { readonly like: string }, services: readonl
   const expected = `weights is ${p.weights.join(':')}: expected ${length} numbers, one for each service that it calls`
   // No product repeats a list of weights.
   if (length > 1 && p.like !== 'none' && given > 1 && given !== length) return `${expected}.`
-  if (length > 1 && p.policy === 'weighted' && given > length) return `${expected}, or fewer.`
   if (length > 1 && p.backups >= length)
     return `backups is ${p.backups}: expected fewer than the ${length} services that it calls.`
   if (p.attempts === Infinity && p.nextServer !== 'untried-only')

@@ -57,8 +57,8 @@ describe('balancers with the same services', () => {
 })
 
 describe('weights', () => {
-  it.each(['round-robin', 'weighted'])('are spread evenly over the turns of %s', (policy) => {
-    expect(before(3, { policy, weights: '5:1:1' }).picks(14)).toBe('aabacaa'.repeat(2))
+  it('are spread evenly over the turns of round-robin', () => {
+    expect(before(3, { policy: 'round-robin', weights: '5:1:1' }).picks(14)).toBe('aabacaa'.repeat(2))
   })
 
   it.each(['random', 'least-loaded', 'best-of-2', 'hash', 'peak-ewma'])(

@@ -78,7 +78,7 @@ export default [
     .gives({ 'web.busiest': harmonic(8) / 8 / 100 }),
   claim('Round robin with weights of 3:1 gives the first station three turns of four.')
     .from('Utilisation law: 75/s at 10 ms')
-    .with({ 'clients.rate': 100, 'balancer.policy': 'weighted', 'balancer.weights': '3:1' })
+    .with({ 'clients.rate': 100, 'balancer.policy': 'round-robin', 'balancer.weights': '3:1' })
     .run(brief)
     .gives({ 'web.busiest': 0.75 }),
   claim('nginx hides a crashed server from its clients, and probes it once in ten seconds.')

@@ -156,7 +156,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
 
   /** The circuit breaker is open. */
   function refuse(call: Call): void {
-    if (call.requests === 0 && !isOpen(p) && p.think.mean === 0 && p.calls === 0)
+    if (call.requests === 0 && !isOpen(p) && p.think.mean === 0 && p.calls === Infinity)
       throw new Error(
         'the circuit breaker has opened, and with no think time a client would repeat its call for ever at one instant. Raise think.',
       )

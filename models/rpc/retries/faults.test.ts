@@ -64,7 +64,7 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
     })
 
     it('empties the table', () => {
-      const given = { semantics: 'at-most-once', calls: 0, retention: 0 }
+      const given = { semantics: 'at-most-once', calls: 'unlimited', retention: 'unlimited' }
       const { tableSize } = call(given, '{kind: crash, role: server, at: 1.5s}', 2)
       expect(tableSize).toBeCloseTo(0.4 / 2, 9)
     })
@@ -101,7 +101,11 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
 
     it.each([0.5, 1.2])('at %d s keeps it from calling until it has restarted and thought', (at) => {
       // Replies arrive 1.4 s, 2.8 s and 4.2 s after the restart.
-      const { throughput } = call({ calls: 0 }, `{kind: crash, role: clients, at: ${at}s, for: ${5 - at}s}`, 10)
+      const { throughput } = call(
+        { calls: 'unlimited' },
+        `{kind: crash, role: clients, at: ${at}s, for: ${5 - at}s}`,
+        10,
+      )
       expect(throughput).toBeCloseTo(3 / 10, 9)
     })
 
@@ -118,7 +122,7 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
 
     it('lets another call probe the breaker', () => {
       // The first call opens the breaker at 2 s, and the probe of 3 s is lost with its client. Replies come at 5.4, 6.8, 8.2 and 9.6 s.
-      const given = { semantics: 'maybe', calls: 0, breakerFailures: 1, breakerPause: 0.5 }
+      const given = { semantics: 'maybe', calls: 'unlimited', breakerFailures: 1, breakerPause: 0.5 }
       const faults = '{kind: crash, role: server, for: 2s}, {kind: crash, role: clients, at: 3.2s, for: 0.8s}'
       expect(call(given, faults, 10)['throughput']).toBeCloseTo(4 / 10, 9)
     })
@@ -190,7 +194,7 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
   })
 
   it('clients without think time do not loop at an open breaker', () => {
-    const given = { think: 0, calls: 0, breakerFailures: 1 }
+    const given = { think: 0, calls: 'unlimited', breakerFailures: 1 }
     expect(() => call(given, '{kind: crash, role: server, at: 1s}')).toThrow(/Raise think/)
   })
 })

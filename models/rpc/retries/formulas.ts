@@ -33,7 +33,7 @@ export const covered = whereCovered<Settings>({
  * come, no packet is dropped by a queue, the server is there, and calls end. Only then do attempts fail independently.
  */
 function isUndisturbed(p: Settings): boolean {
-  if (p.replicas > 1 || p.outageLength > 0 || (p.linkQueue > 0 && p.bandwidth > 0)) return false
+  if (p.replicas > 1 || p.outageLength > 0 || (p.linkQueue < Infinity && p.bandwidth < Infinity)) return false
   if (p.errorShare > 0 || p.maxTokens < Infinity || p.attemptCap < Infinity || p.timeout === Infinity) return false
   if (isProtected(p) || p.hedgeAfter < Infinity || !isConstant(p.delaySpread, 0)) return false
   if (p.semantics === 'exactly-once' && p.acknowledging === 'server') return false
@@ -58,7 +58,7 @@ export function callsFailAlone(
   if (!(untilFailure <= warmUp + 0.02 * (horizon - warmUp) && untilFailure < Infinity)) return false
   const sharesBudget = p.retryBudget < Infinity || p.maxTokens < Infinity || p.breakerFailures > 0
   if (p.outageLength > 0 || sharesBudget || p.timeoutPolicy !== 'fixed') return false
-  const hasQueue = p.servers > 0 || (p.bandwidth > 0 && !hasNetwork(p))
+  const hasQueue = p.servers < Infinity || (p.bandwidth < Infinity && !hasNetwork(p))
   return !hasQueue || (!hasNetwork(p) && isUndisturbed(p))
 }
 
@@ -69,7 +69,7 @@ function isProtected({ deadline, retryBudget, breakerFailures }: Settings): bool
 
 /** Whether the waits for the links are too short to be seen in a latency of this many seconds. */
 function linksAreIdle(p: Settings, latency: number): boolean {
-  if (p.bandwidth === 0) return true
+  if (p.bandwidth === Infinity) return true
   // A single caller never meets its own packets, except its acknowledgement if it calls again at once.
   if (!isOpen(p)) return p.clients === 1 && p.semantics !== 'exactly-once'
   // Twice the mean wait for packets of equal size in Poisson order (M/D/1), for safety.
@@ -80,7 +80,7 @@ function linksAreIdle(p: Settings, latency: number): boolean {
 
 /** Time to transmit `bytes` bytes, s. */
 function transmissionTime({ bandwidth }: Settings, bytes: number): number {
-  return bandwidth > 0 ? (bytes * 8) / bandwidth : 0
+  return (bytes * 8) / bandwidth
 }
 
 /** Round trip of request and reply without queueing or execution, s. */
@@ -111,11 +111,11 @@ function longestExecution({ name, mean, variance }: Law): number {
  * tail at the number of servers bounds the probability of a wait (Chernoff).
  */
 function serversSuffice(p: Settings): boolean {
-  if (p.servers === 0) return true
+  if (p.servers === Infinity) return true
   // A closed-loop client has at most one request at the server, for its time-outs do not run out meanwhile.
   if (!isOpen(p)) return p.clients <= p.servers
   const losses = lossesOf(p)
-  const perCall = recognisesDuplicates(p) && p.retention === 0 ? executed(losses) : arrivals(losses)
+  const perCall = recognisesDuplicates(p) && p.retention === Infinity ? executed(losses) : arrivals(losses)
   const busy = p.arrivalRate * perCall * p.executionTime.mean
   if (busy === 0) return true
   return busy < p.servers && p.servers - busy + p.servers * math.ln(busy / p.servers) <= math.ln(rareWait)
@@ -180,7 +180,7 @@ function applied(formula: Formula): (p: Settings) => number | undefined {
 /** Like `applied`, for time averages: a run that ends after a fixed number of calls has no steady state. */
 function inSteadyState(formula: Formula): (p: Settings) => number | undefined {
   const inside = applied(formula)
-  return (p) => (p.calls > 0 ? undefined : inside(p))
+  return (p) => (p.calls < Infinity ? undefined : inside(p))
 }
 
 function executions(p: Settings, schedule: Schedule): number {
@@ -194,7 +194,7 @@ function executions(p: Settings, schedule: Schedule): number {
 
 /** Whether hardly any duplicate comes after the server has forgotten the call, however long the gaps turn out. */
 function remembersAll(p: Settings, { timeouts, longestPauses }: Schedule): boolean {
-  if (p.retention === 0) return true
+  if (p.retention === Infinity) return true
   const losses = lossesOf(p)
   // Minus a round trip, because an acknowledgement must find the record too.
   const memory = p.retention - roundTrip(p)
@@ -232,7 +232,7 @@ function tableSize(p: Settings, schedule: Schedule): number {
   // The next call of a closed-loop client ends a record too.
   if (!isOpen(p)) return NaN
   const executed = executions(p, schedule)
-  const kept = p.retention > 0 ? p.executionTime.mean + p.retention : Infinity
+  const kept = p.executionTime.mean + p.retention
   if (p.semantics === 'at-most-once') return p.arrivalRate * executed * kept
   if (!remembersAll(p, schedule)) return NaN
   const losses = lossesOf(p)

@@ -15,9 +15,9 @@ const plain: Given = {
   replyLoss: 0,
   ackLoss: 0,
   latency: '5ms',
-  bandwidth: 0,
+  bandwidth: 'unlimited',
   executionTime: '1ms',
-  servers: 0,
+  servers: 'unlimited',
   timeout: '100ms',
   backoff: 'none',
   jitter: 'none',
@@ -163,7 +163,7 @@ describe('the duplicate table', () => {
 
   it('frees a record when the next call of the same caller arrives', () => {
     // The second call arrives at 2.016 s: from 1.005 s on there is one record, never two.
-    expect(recordSeconds({ semantics: 'at-most-once', retention: 0 }, 3)).toBeCloseTo(3 - 1.005, 12)
+    expect(recordSeconds({ semantics: 'at-most-once', retention: 'unlimited' }, 3)).toBeCloseTo(3 - 1.005, 12)
   })
 
   it('frees a record after the execution when the caller has gone on to the next call meanwhile', () => {
@@ -178,7 +178,7 @@ describe('the duplicate table', () => {
 })
 
 describe('time-outs and back-off', () => {
-  const failing = { calls: 1, requestLoss: 1, attempts: 5, backoffBase: '50ms', backoffCap: 0 }
+  const failing = { calls: 1, requestLoss: 1, attempts: 5, backoffBase: '50ms', backoffCap: 'unlimited' }
 
   it('pauses equally long between attempts when it is fixed', () => {
     expect(run({ ...failing, backoff: 'fixed' })['retryWait']).toBeCloseTo(4 * 0.05, 12)
@@ -192,7 +192,13 @@ describe('time-outs and back-off', () => {
 
   it('doubles the time-outs up to the cap when they grow', () => {
     // Requests are sent at 0, 0.1, 0.3, 0.6 and 0.9 s.
-    const given = { semantics: 'at-least-once', replyLoss: 1, attempts: 0, timeoutFactor: 2, timeoutCap: '300ms' }
+    const given = {
+      semantics: 'at-least-once',
+      replyLoss: 1,
+      attempts: 'unlimited',
+      timeoutFactor: 2,
+      timeoutCap: '300ms',
+    }
     expect(run(given, 1)['requestRate']).toBeCloseTo(5, 12)
   })
 
@@ -218,7 +224,9 @@ describe('the shape of the results', () => {
 
   it('executes more often as more replies are lost, but only without a table', () => {
     const executions = (semantics: string) =>
-      [0, 0.1, 0.2, 0.3, 0.4].map((replyLoss) => run({ ...open, semantics, replyLoss, attempts: 0 })['executions']!)
+      [0, 0.1, 0.2, 0.3, 0.4].map(
+        (replyLoss) => run({ ...open, semantics, replyLoss, attempts: 'unlimited' })['executions']!,
+      )
     const repeated = executions('at-least-once')
     expect(repeated).toEqual(repeated.toSorted((a, b) => a - b))
     expect(repeated.at(-1)).toBeGreaterThan(1.5)
@@ -302,7 +310,13 @@ describe('what is done against overload', () => {
   })
 
   it('stops the other execution of a hedged call', () => {
-    const slow = { calls: 1, executionTime: 'uniform(1s, 3s)', timeout: '10s', hedgeAfter: '100ms', servers: 0 }
+    const slow = {
+      calls: 1,
+      executionTime: 'uniform(1s, 3s)',
+      timeout: '10s',
+      hedgeAfter: '100ms',
+      servers: 'unlimited',
+    }
     expect(run(slow)).toMatchObject({ hedges: 1, executions: 1, replies: 1 })
     expect(run({ ...slow, hedgeCancel: false })).toMatchObject({ hedges: 1, executions: 2, replies: 2, lateReplies: 1 })
   })
@@ -315,7 +329,7 @@ describe('what is done against overload', () => {
       layers: 2,
       backoff: 'exponential',
       backoffBase: '10ms',
-      backoffCap: 0,
+      backoffCap: 'unlimited',
     }
     const { transmissions, retryWait } = run(layered)
     expect(transmissions).toBe(9)
@@ -369,7 +383,7 @@ describe('a slice of time', () => {
 
 it('goes on lengthening the time-out under exactly-once, whatever attempts says', () => {
   // The time-outs of 0.1, 0.2, 0.4 s and so on put the ninth request at 25.5 s, and the reply to the first comes at 30 s.
-  const slow = { semantics: 'exactly-once', timeoutFactor: 2, executionTime: '30s', calls: 1, retention: 0 }
+  const slow = { semantics: 'exactly-once', timeoutFactor: 2, executionTime: '30s', calls: 1, retention: 'unlimited' }
   expect(run(slow)['transmissions']).toBe(9)
 })
 

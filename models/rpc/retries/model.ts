@@ -32,7 +32,6 @@ import {
   cappedAttempts,
   repeatedWork,
   dependsOn,
-  limit,
   parameterProblem,
   parameters,
   recognisesDuplicates,
@@ -286,7 +285,7 @@ function loopOf(p: Settings, network: ModelNetwork | undefined, processes: Proce
     think: p.think,
     processOf: processes && ((client) => processes(network!.host('clients', client))),
     // An arrival at a host that is down makes no call, and so does not count towards the limit.
-    arrivals: { nextFirst: true, limit: processes === undefined ? limit(p.calls) : Infinity },
+    arrivals: { nextFirst: true, limit: processes === undefined ? p.calls : Infinity },
   }
 }
 
@@ -305,7 +304,7 @@ function makeCalls(
   const hedgeExecution = sim.stream('hedge execution')
   const callers: Caller[] = []
   const isOpenLoop = isOpen(p)
-  const mostCalls = limit(p.calls)
+  const mostCalls = p.calls
   const made = { all: 0, slow: 0 }
   onRunEnd(sim, { remarks: () => repeatedWork(p, made.slow / made.all) })
 

@@ -5,7 +5,7 @@ import type { Laws } from '../../framework/model/definition.ts'
 import { closedLoop, paceOf } from '../../algorithms/clients/pace.ts'
 import { faultsLoseFromStart } from '../../algorithms/hosts/stated-faults.ts'
 import type { Remark } from '../../framework/metrics/remarks.ts'
-import { attemptLimit, isOpen, limit, recognisesDuplicates, type Settings } from './parameters.ts'
+import { attemptLimit, isOpen, recognisesDuplicates, type Settings } from './parameters.ts'
 import { lossesOf, scheduleOf, timesOf } from './schedule.ts'
 import { attemptFailure } from './theory.ts'
 
@@ -24,9 +24,9 @@ function withLosses(p: Values): Settings {
 function mayShed(p: Values): boolean {
   const drops = hasNetwork(p)
     ? p['network.level'] === 'packets' || (p['network.faults'] as unknown[]).length > 0
-    : p.linkQueue > 0
+    : p.linkQueue < Infinity
   const expires = p.propagateDeadline && p.deadline < Infinity
-  return drops || expires || p.breakerFailures > 0 || p.hedgeAfter < Infinity || p.calls > 0
+  return drops || expires || p.breakerFailures > 0 || p.hedgeAfter < Infinity || p.calls < Infinity
 }
 
 /** Only first attempts count, so retries can only add to the load. */
@@ -35,7 +35,7 @@ const ofFirstAttempts = paceOf((p: Settings) => {
   const roundTrip = hasNetwork(p) ? 0 : 2 * (p.latency + p.delaySpread.mean)
   return {
     clients: isOpen(p) ? { rate: p.arrivalRate * executed } : closedLoop(p.clients, p.think),
-    demands: [{ of: 'the servers', service: p.executionTime, servers: p.replicas * limit(p.servers) }],
+    demands: [{ of: 'the servers', service: p.executionTime, servers: p.replicas * p.servers }],
     latency: roundTrip + p.executionTime.mean,
     queueLimit: mayShed(p) ? undefined : Infinity,
   }
@@ -89,10 +89,13 @@ export function stormRisk(p: Values, success = 0): Remark[] {
 
 export const pace = {
   ...ofFirstAttempts,
-  slow: (p) => [goneAfter('the retention time of records', recognisesDuplicates(p) ? p.retention : 0)],
-  jobTimes: (p) => (p.calls > 0 ? [] : [...ofFirstAttempts.jobTimes(p), ofTimeOuts(withLosses(p)), ...ofFaults(p)]),
+  slow: (p) => [
+    goneAfter('the retention time of records', recognisesDuplicates(p) && p.retention < Infinity ? p.retention : 0),
+  ],
+  jobTimes: (p) =>
+    p.calls < Infinity ? [] : [...ofFirstAttempts.jobTimes(p), ofTimeOuts(withLosses(p)), ...ofFaults(p)],
   steadyRate(p) {
-    if (p.calls > 0) return undefined
+    if (p.calls < Infinity) return undefined
     return isOpen(p) ? p.arrivalRate : ofFirstAttempts.steadyRate(p)
   },
   patience: (p) => (mayShed(p) || p.timeoutPolicy !== 'fixed' ? 0 : Math.min(p.timeout, p.deadline)),

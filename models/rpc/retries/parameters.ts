@@ -26,7 +26,7 @@ import { classParameters, classProblem, ofEachClass } from '../../algorithms/cli
 import { timeout } from '../../framework/policies/timeout.ts'
 import { smallest } from '../../framework/values/extremes.ts'
 
-const noLimit = { min: 0, unlimited: 0 } as const
+const orUnlimited = { unlimited: true } as const
 
 const executionTime = durations('exponential(1ms)', 'Time to execute the procedure once, S.')
 
@@ -35,7 +35,6 @@ const sizes = {
   replySize: orDistribution(bytes(200, 'Size of a reply on the wire, or its distribution.')),
 }
 
-/** The model's parameters. Where a limit of 0 makes no sense, 0 means "no limit". */
 const ownParameters = {
   semantics: choice(['maybe', 'at-least-once', 'at-most-once', 'exactly-once'], {
     default: 'at-least-once',
@@ -57,30 +56,30 @@ const ownParameters = {
     ),
   ),
   think: durations('exponential(100ms)', 'Think time of a closed-loop client between calls.'),
-  calls: count(0, 'calls', 'Number of calls after which the run ends, or unlimited.', noLimit),
+  calls: count('unlimited', 'calls', 'Number of calls after which the run ends.'),
   layers: count(1, 'layers', 'Number of nested retry layers, k; a call sends up to attempts^k requests.', { max: 8 }),
   requestLoss: share(0.05, 'Probability that a request is lost, p.'),
   replyLoss: share(0.05, 'Probability that a reply is lost, q.'),
   ackLoss: share(0.05, 'Probability of losing the acknowledgement that a client sends on receiving a reply, a.'),
   latency: duration('5ms', 'One-way propagation delay.'),
   delaySpread: durations('0s', 'Random extra delay of each packet (jitter), which can reorder packets.'),
-  bandwidth: bandwidth('10Mbps', 'Bandwidth per direction, shared by all clients, or unlimited.', noLimit),
-  linkQueue: count(0, 'packets', 'Size of the drop-tail queue of each link, or unlimited.', noLimit),
+  bandwidth: bandwidth('10Mbps', 'Bandwidth per direction, shared by all clients, or unlimited.', orUnlimited),
+  linkQueue: count('unlimited', 'packets', 'Size of the drop-tail queue of each link.', { min: 0 }),
   ...sizes,
   ackSize: bytes(40, 'Size on the wire of the acknowledgement with which the client confirms a reply.'),
   timeout: duration('100ms', 'Time-out of the first attempt of a call, T0.', { above: 0, unlimited: true }),
   timeoutFactor: amount(1, '1', 'Factor by which the time-out grows with each retry.', { min: 1 }),
-  timeoutCap: duration(0, 'Maximum time-out of an attempt, or unlimited.', noLimit),
+  timeoutCap: duration('unlimited', 'Maximum time-out of an attempt.', { above: 0 }),
   attempts: count(
     4,
     'requests',
     'Maximum number of attempts per call, R, or unlimited. Used only if semantics is "at-least-once" or "at-most-once": "maybe" always makes one attempt, and "exactly-once" has no limit.',
-    noLimit,
+    orUnlimited,
   ),
   ...backoffParameters('50ms', '1s'),
   jitter: jitterParameter,
   executionTime,
-  servers: count(8, 'servers', 'Maximum number of concurrent executions (FIFO), or unlimited.', noLimit),
+  servers: count(8, 'servers', 'Maximum number of concurrent executions (FIFO), or unlimited.', orUnlimited),
   outageStart: duration(0, 'Start time of the server outage or slowdown.'),
   outageLength: duration(
     0,
@@ -94,7 +93,7 @@ const ownParameters = {
   retention: duration(
     '10s',
     'How long the server keeps the record of an executed call to detect duplicates, H, or unlimited.',
-    noLimit,
+    orUnlimited,
   ),
   lowWaterMark: boolean({
     default: true,
@@ -180,21 +179,16 @@ const semanticsByName: Readonly<Record<Settings['semantics'], Semantics>> = {
 
 export const semanticsOf = (p: Settings): Semantics => semanticsByName[p.semantics]
 
-/** 0 as a limit means that there is none. */
-export function limit(value: number): number {
-  return value > 0 ? value : Infinity
-}
-
 /** Requests that a call may send: `attempts` where it applies; Infinity: no limit. */
 export function attemptLimit(p: Settings): number {
-  const each = Math.min(limit(p.attempts), p.attemptCap)
+  const each = Math.min(p.attempts, p.attemptCap)
   const limited = each === Infinity ? Infinity : math.pow(each, p.layers)
   return { never: 1, limited, unlimited: Infinity }[semanticsOf(p).retries]
 }
 
 /** The attempts of one layer; 0 without a limit, where the lowest layer makes them all. */
 export function attemptsPerLayer(p: Settings): number {
-  return attemptLimit(p) === Infinity ? 0 : Math.min(limit(p.attempts), p.attemptCap)
+  return attemptLimit(p) === Infinity ? 0 : Math.min(p.attempts, p.attemptCap)
 }
 
 /**
@@ -209,7 +203,7 @@ export function layerOf(requests: number, attempts: number): number {
 
 /** A warning if the client's cap overrides the number of attempts. */
 export function cappedAttempts({ semantics, attempts, attemptCap }: Settings): Remark[] {
-  if (limit(attempts) <= attemptCap || !isLimited.semantics.includes(semantics)) return []
+  if (attempts <= attemptCap || !isLimited.semantics.includes(semantics)) return []
   const text = `attempts has no effect above attemptCap, which is ${attemptCap}. For more attempts, raise that too.`
   return [{ kind: 'ineffective', subject: 'attempts', text }]
 }
@@ -233,14 +227,14 @@ export const serverCount = (p: Settings): number => Math.max(p.replicas, p.hedge
 export const recognisesDuplicates = (p: Settings): boolean => semanticsOf(p).filtersDuplicates
 
 function mayLose(p: Settings & { readonly [name: string]: unknown }): boolean {
-  if (!hasNetwork(p)) return p.requestLoss + p.replyLoss + p.linkQueue > 0
+  if (!hasNetwork(p)) return p.requestLoss + p.replyLoss > 0 || p.linkQueue < Infinity
   const dropsAtQueues = p['network.level'] === 'packets' && p['network.transport'] !== 'tcp'
   return messageLoss(p) > 0 || dropsAtQueues || faultsLose(p)
 }
 
 /** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
 export function parameterProblem(p: Settings): string | undefined {
-  if (p.outageServers > limit(p.servers))
+  if (p.outageServers > p.servers)
     return 'outageServers is above servers: expected at most as many servers during an outage as before it.'
   if (p.errorShare > 0 && p.hedgeAfter < Infinity)
     return 'errorShare and hedgeAfter exclude each other: for hedging among servers that fail, use the part hedge.'
@@ -251,11 +245,11 @@ export function parameterProblem(p: Settings): string | undefined {
     return 'timeout is unlimited, so a call whose message is lost would never end: give a timeout, or a deadline. like: grpc sets none.'
   if (p.errorShare === 1 && attemptLimit(p) === Infinity)
     return 'errorShare is 1 and attempts have no limit, so no call would end: lower one of them.'
-  if (p.timeoutCap > 0 && p.timeoutCap < p.timeout) {
-    return 'timeoutCap is below timeout: expected 0 (no limit) or at least the first time-out.'
+  if (p.timeoutCap < p.timeout) {
+    return 'timeoutCap is below timeout: expected at least the first time-out.'
   }
-  if (p.backoffCap > 0 && p.backoffCap < p.backoffBase) {
-    return 'backoffCap is below backoffBase: expected 0 (no limit) or at least the first back-off.'
+  if (p.backoffCap < p.backoffBase) {
+    return 'backoffCap is below backoffBase: expected at least the first back-off.'
   }
   for (const name of ['executionTime', 'think', 'delaySpread'] as const) {
     const mean = smallest(ofEachClass(p).map((one) => one[name].mean))
@@ -263,7 +257,7 @@ export function parameterProblem(p: Settings): string | undefined {
   }
   const { 'network.latency': latency, 'network.accessLatency': access } = p as { [name: string]: unknown }
   const isFree =
-    latency === undefined ? p.latency === 0 && p.bandwidth === 0 : (latency as Law).mean === 0 && access === 0
+    latency === undefined ? p.latency === 0 && p.bandwidth === Infinity : (latency as Law).mean === 0 && access === 0
   if (!isOpen(p) && p.think.mean === 0 && (p.executionTime.mean === 0 || p.errorShare === 1) && isFree) {
     return 'calls and think times take no time, so the clock would never advance: set latency, executionTime or think above 0.'
   }
@@ -292,8 +286,8 @@ export const dependsOn = {
   arrivalRate: { load: 'open' },
   clients: isClosed,
   think: isClosed,
-  requestSize: { bandwidth: { not: 0 } },
-  replySize: { bandwidth: { not: 0 } },
+  requestSize: { bandwidth: { not: 'unlimited' } },
+  replySize: { bandwidth: { not: 'unlimited' } },
   ackLoss: { semantics: 'exactly-once' },
   // On a network, a cancellation has this size too.
   ackSize: [{ semantics: 'exactly-once' }, { hedgeCancel: true }],

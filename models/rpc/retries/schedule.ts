@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { type Settings, attemptLimit, attemptsPerLayer, layerOf, limit } from './parameters.ts'
+import { type Settings, attemptLimit, attemptsPerLayer, layerOf } from './parameters.ts'
 import { type Losses, attemptFailure } from './theory.ts'
 
 /** When the requests of a call that stays unanswered are sent. */
@@ -42,7 +42,7 @@ export function scheduleOf(p: Settings): Schedule | undefined {
     timeouts.push(timeout)
     // When a layer retries, the layers below it start over.
     const layer = layerOf(k + 1, attemptsPerLayer(p))
-    timeout = layer > 0 ? p.timeout : Math.min(limit(p.timeoutCap), timeout * p.timeoutFactor)
+    timeout = layer > 0 ? p.timeout : Math.min(p.timeoutCap, timeout * p.timeoutFactor)
     if (k === count - 1) break
     const state = nextPause(p, states[layer])
     states.fill(undefined, 0, layer)
@@ -71,8 +71,8 @@ function attemptsThatMatter(ratio: number): number {
 
 /** Factors by which the gaps grow in the long run, and their mean square. */
 function growth(p: Settings): readonly [mean: number, square: number] {
-  const timeouts = p.timeoutCap > 0 ? 1 : p.timeoutFactor
-  if (p.backoffCap > 0 || p.backoff === 'none' || p.backoffBase === 0) return [timeouts, timeouts * timeouts]
+  const timeouts = p.timeoutCap < Infinity ? 1 : p.timeoutFactor
+  if (p.backoffCap < Infinity || p.backoff === 'none' || p.backoffBase === 0) return [timeouts, timeouts * timeouts]
   // A uniform law on [B, 3w] has the mean (B + 3w) / 2, and a mean square near 3 w^2.
   if (p.jitter === 'decorrelated') return [Math.max(timeouts, 1.5), Math.max(timeouts * timeouts, 3)]
   const factor = Math.max(timeouts, p.backoff === 'exponential' ? p.backoffFactor : 1)
@@ -89,7 +89,7 @@ interface Pause {
 /** The pause after the one before it in its layer, or the first. */
 function nextPause(p: Settings, previous: Pause | undefined): Pause {
   const { backoff, backoffBase: base, jitter } = p
-  const cap = limit(p.backoffCap)
+  const cap = p.backoffCap
   if (backoff === 'none') return { full: 0, mean: 0, longest: 0 }
   if (jitter === 'decorrelated') {
     const next = 3 * (previous?.longest ?? base)

@@ -5,7 +5,7 @@ import { FreeList } from '../../framework/values/free-list.ts'
 import type { Clock, HostProcess, Timer } from '../../algorithms/hosts/host-process.ts'
 import type { Call, Caller, Expiry } from './call.ts'
 import { type Ledger, makeSlice } from './ledger.ts'
-import { limit, semanticsOf, type Settings } from './parameters.ts'
+import { semanticsOf, type Settings } from './parameters.ts'
 
 /** What each execution adds to a variable: the usual example of an operation that is not idempotent. */
 export const increment = 1000
@@ -47,7 +47,7 @@ interface Execution {
 /** The server: executes requests, a limited number at a time, and answers duplicates from its table where it has one. */
 export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, process }: ServerConnections) {
   const clock: Clock = process ?? sim
-  const servers = new Resource(sim, { name: 'servers', capacity: limit(p.servers) })
+  const servers = new Resource(sim, { name: 'servers', capacity: p.servers })
   const repeatsReplies = semanticsOf(p).acknowledges && p.acknowledging === 'server'
   const unused = new FreeList<Execution>()
   const server = {
@@ -65,8 +65,8 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
   }
   if (p.outageLength > 0) {
     sim.schedule(p.outageStart, () => servers.setCapacity(p.outageServers))
-    sim.schedule(p.outageStart + p.outageLength, () => servers.setCapacity(limit(p.servers)))
-    if (p.outageServers === limit(p.servers)) onRunEnd(sim, { remarks: () => [outageOfNoServer] })
+    sim.schedule(p.outageStart + p.outageLength, () => servers.setCapacity(p.servers))
+    if (p.outageServers === p.servers) onRunEnd(sim, { remarks: () => [outageOfNoServer] })
   }
 
   function receiveRequest(call: Call): void {
@@ -219,7 +219,7 @@ export type Server = ReturnType<typeof makeServer>
  * arrival of the request and done (with the reply) from its execution. A record is freed by the acknowledgement of the
  * reply, by the next call of the same caller, or at the end of retention, whichever comes first. A crash loses
  * all records, and the server forgets which call of each caller was the latest.
- * @param retention s after the execution; 0: no limit.
+ * @param retention s after the execution; Infinity: for ever.
  * @source Birrell and Nelson, "Implementing remote procedure calls", ACM TOCS 2(1), 1984, section 3: the next call of
  *   the same activity acknowledges the reply to the last one.
  */
@@ -250,7 +250,7 @@ export function makeTable(sim: Simulation, retention: number, ledger: Ledger, pr
   function complete(call: Call): void {
     if (call.superseded) return free(call)
     call.record = 'done'
-    if (retention === 0) return
+    if (retention === Infinity) return
     const expiry = (call.expiry = unused.take() ?? makeExpiry())
     expiry.call = call
     expiry.alarm.after(retention)

@@ -10,7 +10,7 @@ const database = {
   requestLoss: 0,
   replyLoss: 0,
   latency: 0,
-  bandwidth: 0,
+  bandwidth: 'unlimited',
   executionTime: `deterministic(${1 / 300})`,
   servers: 1,
   timeout: '1s',

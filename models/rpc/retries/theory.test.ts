@@ -96,16 +96,22 @@ describe('the closed forms of the model', () => {
   })
 
   it('do not apply when calls take so long on average that no run shows it', () => {
-    const endless = { attempts: 0, requestLoss: 0.3, backoffFactor: 2, backoffCap: 0 }
+    const endless = { attempts: 'unlimited', requestLoss: 0.3, backoffFactor: 2, backoffCap: 'unlimited' }
     expect(closedForm('retryWait', endless)).toBeUndefined()
     expect(closedForm('retryWait', { ...endless, backoffCap: '1s' })).toBeDefined()
     expect(closedForm('retryWait', { ...endless, requestLoss: 1, backoffCap: '1s' })).toBeUndefined()
-    const patient = { attempts: 0, requestLoss: 0.3, backoff: 'none', timeoutFactor: 2 }
-    expect(closedForm('meanLatency', { ...patient, timeoutCap: 0 })).toBeUndefined()
+    const patient = { attempts: 'unlimited', requestLoss: 0.3, backoff: 'none', timeoutFactor: 2 }
+    expect(closedForm('meanLatency', { ...patient, timeoutCap: 'unlimited' })).toBeUndefined()
     expect(closedForm('meanLatency', { ...patient, timeoutCap: '1s' })).toBeDefined()
     // The mean square of a pause between 0 and 3 times the one before is 3 times as large.
     const decorrelated = (replyLoss: number) =>
-      closedForm('retryWait', { attempts: 0, requestLoss: 0, replyLoss, jitter: 'decorrelated', backoffCap: 0 })
+      closedForm('retryWait', {
+        attempts: 'unlimited',
+        requestLoss: 0,
+        replyLoss,
+        jitter: 'decorrelated',
+        backoffCap: 'unlimited',
+      })
     expect([decorrelated(0.33), decorrelated(0.34)]).toEqual([expect.any(Number), undefined])
   })
 
@@ -152,8 +158,8 @@ describe('the closed forms of the model', () => {
     const given = {
       semantics: 'at-most-once',
       arrivalRate: 1000,
-      servers: 0,
-      bandwidth: 0,
+      servers: 'unlimited',
+      bandwidth: 'unlimited',
       retention: '60s',
       requestLoss: 0,
       executionTime: 0,

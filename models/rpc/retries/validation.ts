@@ -31,17 +31,17 @@ const threeAttempts = { ...twoAttempts, attempts: 3 }
 const lossy = {
   arrivalRate: 1000,
   latency: '5ms',
-  bandwidth: 0,
+  bandwidth: 'unlimited',
   executionTime: 'deterministic(1ms)',
-  servers: 0,
+  servers: 'unlimited',
   timeout: '50ms',
   backoff: 'none',
   jitter: 'none',
   retention: '1s',
 } satisfies Record<string, PlainValue>
-const p10q10 = { ...lossy, requestLoss: 0.1, replyLoss: 0.1, attempts: 0 }
-const p20q30 = { ...lossy, requestLoss: 0.2, replyLoss: 0.3, attempts: 0 }
-const paused = { ...p10q10, backoffBase: '1s', backoffCap: 0 }
+const p10q10 = { ...lossy, requestLoss: 0.1, replyLoss: 0.1, attempts: 'unlimited' }
+const p20q30 = { ...lossy, requestLoss: 0.2, replyLoss: 0.3, attempts: 'unlimited' }
+const paused = { ...p10q10, backoffBase: '1s', backoffCap: 'unlimited' }
 const lossless = { ...lossy, requestLoss: 0, replyLoss: 0 }
 /** Each request arrives, and its record is done at once. */
 const recorded = { semantics: 'at-most-once', requestLoss: 0, executionTime: 'deterministic(0)' }
@@ -237,7 +237,7 @@ export default [
     .gives({ executions: 1, success: 1, replies: 1 / (0.9 * 0.8), acknowledgements: 1 / 0.8 }),
   claim('A deadline of 120 ms allows three attempts with a time-out of 50 ms.')
     .from(`${truncated}; sent at 0, 50 and 100 ms`)
-    .with({ ...p20q30, attempts: 0, deadline: '120ms' })
+    .with({ ...p20q30, attempts: 'unlimited', deadline: '120ms' })
     .run({ warmUp: 2, horizon: 22, replications: 10 })
     .precision(0.02)
     .gives({ success: success(threeAttempts), transmissions: transmissions(threeAttempts) }),

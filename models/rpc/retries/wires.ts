@@ -6,7 +6,7 @@ import { type Action, type DropReason, Link, type RandomStream, type Simulation 
 import { isConstant } from '../../framework/values/durations.ts'
 import type { ModelNetwork } from '../../framework/model/definition.ts'
 import type { Call } from './call.ts'
-import { isOpen, limit, type Settings } from './parameters.ts'
+import { isOpen, type Settings } from './parameters.ts'
 import { type Socket, Withdrawal } from '../../framework/network/sending.ts'
 import { segmentBytes } from '../../framework/network/constants.ts'
 import { getOrInsert } from '../../framework/values/maps.ts'
@@ -34,8 +34,8 @@ export function onLinks(sim: Simulation, p: Settings): Wires {
       name,
       latency: p.latency,
       ...(isConstant(p.delaySpread, 0) ? {} : { jitter: p.delaySpread, reorder: true }),
-      bandwidth: limit(p.bandwidth),
-      queueLimit: limit(p.linkQueue),
+      bandwidth: p.bandwidth,
+      queueLimit: p.linkQueue,
     })
     const wire: Wire = (_call, bytes, arrived, dropped) => link.send(bytes, arrived, dropped)
     return () => wire

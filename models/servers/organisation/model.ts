@@ -31,7 +31,7 @@ import {
   type Organisation,
   parameters,
   repeatsSyn,
-  withoutLimits,
+  effective,
 } from './parameters.ts'
 import { makeServer } from './server.ts'
 import { covered, jobTimes, load, pace, slow, steadyState, withMissesByClass } from './theory.ts'
@@ -85,7 +85,6 @@ export default defineModel({
     admission: 'all',
     brokenAfter: 10,
     reconnectDelay: 1,
-    load: 'auto',
     ...withoutClasses,
   },
   network: {
@@ -156,7 +155,7 @@ export default defineModel({
       (p: Organisation) => withSuccess(steadyState(p)),
     ),
   ),
-  always: (p) => (withoutLimits(p).backlog === Infinity && p.admission === 'all' ? { rejection: 0, success: 1 } : {}),
+  always: (p) => (effective(p).backlog === Infinity && p.admission === 'all' ? { rejection: 0, success: 1 } : {}),
   laws: {
     ...forAnyWorkload<Organisation>({ ...pace, load: covered.load(load), jobTimes, slow }, withMissesByClass),
     scripted: () => false,
@@ -175,7 +174,7 @@ export default defineModel({
     return unbuildable(p) ?? classProblem(p)
   },
   build(sim, given, network) {
-    const p = withoutLimits(given)
+    const p = effective(given)
     const cores = new ProcessorSharing(sim, { name: 'cores', cores: p.cores })
     const processes = processesOn(network)
     const server = makeServer(sim, p, cores, processes?.(network!.host('server')))

@@ -19,9 +19,6 @@ import { architectureNames, architectures, ofSomeArchitectures } from './archite
 import { orDistribution, orPattern, orPopulation } from '../../framework/parameters/widened.ts'
 import { classParameters } from '../../algorithms/clients/workload-keys.ts'
 
-/** The value of `backlog` and `threadLimit` that means no limit. */
-const NO_LIMIT = 1_000_000
-
 const demands = {
   cpu: times('exponential(2ms)', 'CPU time of a request, C.'),
   blocking: times('exponential(8ms)', 'Time that a request blocks on I/O (disk, other servers) after its CPU time, B.'),
@@ -54,16 +51,16 @@ const ownParameters = {
     max: 10_000,
   }),
   threadLimit: count(
-    NO_LIMIT,
+    'unlimited',
     'threads',
-    'Maximum concurrent connections of a thread-per-request or event-driven server; 1000000 or unlimited: no limit.',
-    { max: NO_LIMIT, unlimited: true },
+    'Maximum concurrent connections of a thread-per-request or event-driven server.',
+    { max: 1_000_000 },
   ),
   backlog: count(
-    NO_LIMIT,
+    'unlimited',
     'connections',
-    'Listen backlog: maximum number of connections waiting to be accepted, K; 1000000 or unlimited: no limit.',
-    { min: 0, max: NO_LIMIT, unlimited: true },
+    'Listen backlog: maximum number of connections waiting to be accepted, K.',
+    { min: 0, max: 1_000_000 },
   ),
   ports: count(
     1,
@@ -74,7 +71,7 @@ const ownParameters = {
   stageThreads: count(20, 'threads', 'Maximum number of threads per SEDA stage.', { max: 10_000 }),
   stageThreshold: count(10, 'requests', 'Queue length above which a SEDA controller adds a thread to its stage.', {
     min: 0,
-    max: NO_LIMIT,
+    max: 1_000_000,
   }),
   stageInterval: duration('2s', 'Sampling interval of the SEDA thread pool controllers.', { above: 0 }),
   synRetries: count(
@@ -109,7 +106,7 @@ const ownParameters = {
   ...sizingParameters('poolSize'),
   ...sizes,
   extraBacklog: count(0, 'connections', 'Number of connections that the kernel queues beyond the listen backlog.', {
-    max: NO_LIMIT,
+    max: 1_000_000,
   }),
   backlogCap: count(
     'unlimited',
@@ -140,10 +137,13 @@ const ownParameters = {
     'On a network: time for which a closed-loop client waits after a broken connection has failed its request.',
     { above: 0 },
   ),
-  load: choice(
-    ['auto', 'open', 'closed'],
-    'Workload: open-loop arrivals, or closed-loop clients with think time; "auto": closed if clients is above 0.',
-  ),
+  load: {
+    ...choice(
+      ['open', 'closed'],
+      'Workload: open-loop arrivals, or closed-loop clients with think time; closed by default if clients is above 0.',
+    ),
+    implied: ({ clients = 0 }: { readonly clients?: unknown }) => (Number(clients) === 0 ? 'open' : 'closed'),
+  },
   ...classParameters({ ...demands, ...sizes }),
 }
 
@@ -186,17 +186,14 @@ export const parameters = withPresets(ownParameters, {
 export type Organisation = Resolved<typeof parameters>
 
 /** The number of closed-loop clients, at their peak; 0 in an open loop. */
-export const closedClients = ({ load, clients }: Organisation): number =>
-  ({ auto: clients, open: 0, closed: clients })[load]
+export const closedClients = ({ load, clients }: Organisation): number => (load === 'open' ? 0 : clients)
 
-/** The parameters, with Infinity in place of `NO_LIMIT`, the true length of the backlog, and no clients in an open loop. */
-export function withoutLimits<P extends Organisation>(p: P): P {
-  const limit = (given: number): number => (given === NO_LIMIT ? Infinity : given)
+/** The parameters, with the true length of the backlog, and no clients in an open loop. */
+export function effective<P extends Organisation>(p: P): P {
   return {
     ...p,
     clients: closedClients(p),
-    backlog: Math.min(limit(p.backlog), p.backlogCap) + p.extraBacklog,
-    threadLimit: limit(p.threadLimit),
+    backlog: Math.min(p.backlog, p.backlogCap) + p.extraBacklog,
   }
 }
 
@@ -206,13 +203,13 @@ export const repeatsSyn = (p: Organisation): boolean => p.synRetries > 0 && p.co
 /** Whether requests may be lost on the network, or in a crash. */
 export const mayLose = (p: Organisation): boolean => messageLoss(p) > 0 || faultsLose(p)
 
-const mayOverflow = [{ backlog: { not: NO_LIMIT } }, { backlogCap: { not: 'unlimited' } }]
+const mayOverflow = [{ backlog: { not: 'unlimited' } }, { backlogCap: { not: 'unlimited' } }]
 const mayBreak: readonly Record<string, PlainValue | { not: PlainValue }>[] = [
   { 'network.faults': { not: 'none' } },
   { 'network.loss': { not: 0 } },
   { 'network.level': 'packets' },
 ]
-const isClosed = { load: { not: 'open' }, clients: { not: 0 } }
+const isClosed = { load: 'closed' }
 const waitsForSyn = [{ synRetries: { not: 0 } }, { lastSynWaits: true }]
 
 const usedBy = (parameter: (typeof ofSomeArchitectures)[number]): { organisation: string[] } => ({
@@ -221,8 +218,8 @@ const usedBy = (parameter: (typeof ofSomeArchitectures)[number]): { organisation
 
 /** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
-  arrivalRate: [{ load: 'open' }, { clients: 0 }],
-  clients: { load: { not: 'open' } },
+  arrivalRate: { load: 'open' },
+  clients: isClosed,
   ...Object.fromEntries(ofSomeArchitectures.map((name) => [name, usedBy(name)])),
   sizingInterval: { sizing: { not: 'fixed' } },
   blocking: { missRatio: { not: 0 } },

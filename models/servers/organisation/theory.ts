@@ -10,7 +10,7 @@ import { pollaczekKhinchine } from '../../algorithms/formulas/pollaczek-khinchin
 import { terminalThroughput } from '../../algorithms/formulas/terminals.ts'
 import { equilibrium } from '../../algorithms/formulas/markov-chain.ts'
 import { messageLoss } from '../../framework/network/stated.ts'
-import { closedClients, type Organisation, repeatsSyn, withoutLimits } from './parameters.ts'
+import { closedClients, type Organisation, repeatsSyn, effective } from './parameters.ts'
 import { synWait } from './server.ts'
 import { type ArchitectureName, daemonCount, residents, threadsOf, uses } from './architectures.ts'
 import { whereCovered } from '../../algorithms/formulas/covered-choices.ts'
@@ -22,7 +22,7 @@ type SteadyState = LongRun<
 
 /** What is known exactly about a server. Under overload without limits it has no mean response time. */
 export function steadyState(given: Organisation): SteadyState {
-  const p = { ...withoutLimits(given), blocking: thinned(given.blocking, given.missRatio) }
+  const p = { ...effective(given), blocking: thinned(given.blocking, given.missRatio) }
   if (p.admission !== 'all') return {}
   // Closed-loop clients and retries are not a Poisson stream.
   if (p.clients > 0 || (repeatsSyn(p) && p.backlog < Infinity)) return {}
@@ -54,7 +54,7 @@ const byArchitecture: Readonly<Record<ArchitectureName, ClosedForms | undefined>
 
 /** The choices of other parameters that the formulas of this file take into account. */
 export const covered = whereCovered<Organisation, 'organisation'>({
-  load: { auto: true, open: true, closed: true },
+  load: { open: true, closed: true },
   listener: { shared: true, dedicated: true },
   sizing: { fixed: true },
   admission: { all: true },
@@ -205,7 +205,7 @@ function chain({ arrivalRate, backlog }: Organisation, threads: number, answers:
 }
 
 /** What takes long to settle. */
-export const slow = (p: Organisation): readonly SlowTime[] => [...pace.jobTimes(p), ...givingUp(withoutLimits(p))]
+export const slow = (p: Organisation): readonly SlowTime[] => [...pace.jobTimes(p), ...givingUp(effective(p))]
 
 /** The clients that overflow the backlog at the start give up together, and closed-loop ones do so again and again. */
 function givingUp(p: Organisation): readonly SlowTime[] {
@@ -231,7 +231,7 @@ export function jobTimes(p: Organisation): readonly SlowTime[] {
 
 /** The load and the time scales of every architecture. */
 export const pace = paceOf((given: Organisation) => {
-  const p = { ...withoutLimits(given), blocking: thinned(given.blocking, given.missRatio) }
+  const p = { ...effective(given), blocking: thinned(given.blocking, given.missRatio) }
   // Shared cores settle as if the work were exponential.
   const cores = {
     of: 'the cores',

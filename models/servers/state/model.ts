@@ -186,6 +186,6 @@ function keepSoftState(sim: Simulation, p: Settings) {
     }
     sim.schedule(phases.uniform(0, refreshInterval), refresh)
   }
-  if (refreshInterval > 0) for (let client = 0; client < clients; client++) live()
+  if (refreshInterval < Infinity) for (let client = 0; client < clients; client++) live()
   return { received, falseExpiries, orphaned }
 }

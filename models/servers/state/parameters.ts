@@ -52,8 +52,8 @@ export const parameters = {
   }),
   reopenTime: duration('2ms', 'Server CPU time to reopen a file, c.'),
   recoverySpread: duration(0, 'Window over which clients randomly start to reopen files, J; 0: all at once.'),
-  refreshInterval: duration(0, "Time between a client's soft-state refreshes, tau; 0 or unlimited: never.", {
-    unlimited: 0,
+  refreshInterval: duration('unlimited', "Time between a client's soft-state refreshes, tau; unlimited: never.", {
+    above: 0,
   }),
   missedRefreshes: count(3, 'messages', "Number of missed refreshes after which a client's soft state expires, k."),
   refreshLoss: share(0, 'Probability that a soft-state refresh (heartbeat) is lost, p.'),
@@ -86,12 +86,12 @@ export function clientTerm(p: Settings): number {
 export function parameterProblem(p: Settings): string | undefined {
   if (p.clients % p.sharing !== 0)
     return `sharing must divide clients: ${p.clients} clients make no whole number of files.`
-  if (p.readRate + p.writeRate === 0 && p.scanners === 0 && p.refreshInterval === 0 && p.handles === 0)
+  if (p.readRate + p.writeRate === 0 && p.scanners === 0 && p.refreshInterval === Infinity && p.handles === 0)
     return 'no client reads, writes, scans or refreshes: there is nothing to measure.'
   if (p.scanners > 0 && p.scanTime + p.serverTime + oneWay(p) === 0)
     return 'a scanner would read infinitely fast: set scanTime, serverTime or propagation above 0.'
-  if (p.deathRate > 0 && p.refreshInterval === 0)
-    return 'deathRate is above 0, but failures are detected only by missed refreshes: set refreshInterval above 0.'
+  if (p.deathRate > 0 && p.refreshInterval === Infinity)
+    return 'deathRate is above 0, but failures are detected only by missed refreshes: set a refreshInterval.'
   return undefined
 }
 
@@ -102,8 +102,8 @@ export const dependsOn = {
   scanTime: { scanners: { not: 0 } },
   prefetch: { scanners: { not: 0 } },
   handles: { protocol: 'callback' },
-  missedRefreshes: { refreshInterval: { not: 0 } },
-  refreshLoss: { refreshInterval: { not: 0 } },
-  deathRate: { refreshInterval: { not: 0 } },
+  missedRefreshes: { refreshInterval: { not: 'unlimited' } },
+  refreshLoss: { refreshInterval: { not: 'unlimited' } },
+  deathRate: { refreshInterval: { not: 'unlimited' } },
   crashAt: { outage: { not: 0 } },
 }

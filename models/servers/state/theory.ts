@@ -22,7 +22,9 @@ export const formulas = whereKnown({
   lastRecovered: (p: Settings) => (recoversAtOnce(p) ? p.clients * p.handles * p.reopenTime : NaN),
   meanRecovered: (p: Settings) => (recoversAtOnce(p) ? ((p.clients * p.handles + 1) / 2) * p.reopenTime : NaN),
   falseExpiry: (p: Settings) =>
-    p.refreshInterval > 0 && p.refreshLoss < 1 && p.deathRate === 0 ? math.pow(p.refreshLoss, p.missedRefreshes) : NaN,
+    p.refreshInterval < Infinity && p.refreshLoss < 1 && p.deathRate === 0
+      ? math.pow(p.refreshLoss, p.missedRefreshes)
+      : NaN,
   orphanTime,
 })
 
@@ -164,7 +166,7 @@ function recoversAtOnce(p: Settings): boolean {
 
 /** Mean time from a death, somewhere in an interval, to k intervals after the last refresh, (k - 1/2) tau, s. */
 function orphanTime(p: Settings): number {
-  if (p.refreshInterval === 0 || p.deathRate === 0 || p.refreshLoss > 0) return NaN
+  if (p.refreshInterval === Infinity || p.deathRate === 0 || p.refreshLoss > 0) return NaN
   // Deaths are slightly more likely early in an interval: almost uniform for long lifetimes.
   const mortal = p.deathRate * p.refreshInterval
   const sinceRefresh = 1 / p.deathRate - p.refreshInterval / math.expm1(mortal)

@@ -350,8 +350,6 @@ export const forChoices: Readonly<Record<string, Settings>> = {
 
 /** The choices that cannot differ from another one of their parameter, and why. */
 export const alike: Readonly<Record<string, string>> = {
-  'parts/balancer balancer.policy=weighted': 'another name for round robin',
-  'parts/service api.client.policy=weighted': 'another name for round robin',
   'parts/health-check check.like=kubernetes': 'the defaults of the part are those of Kubernetes',
   'parts/station station.like=java-thread-pool': 'the defaults of the part are those of Java',
   'parts/retry retry.like=anthropic': 'it differs from openai only after a retry-after of over a minute',
@@ -417,7 +415,7 @@ export const usersPolicies: readonly Policy<any, any>[] = [
     start({ settings }) {
       let last = settings.timeout
       return {
-        choose: (attempt) => Math.min(settings.timeoutCap || 1, attempt * settings.timeoutFactor * 1.5 * last),
+        choose: (attempt) => Math.min(settings.timeoutCap, 1, attempt * settings.timeoutFactor * 1.5 * last),
         replied: ({ sinceLast }) => void (last = sinceLast + 0.001),
       }
     },

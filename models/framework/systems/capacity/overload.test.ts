@@ -105,7 +105,7 @@ describe('a part that is overloaded', () => {
     // All wait for the slow one; each for one of both; three of four for the slow one.
     expect(before({ part: 'fan-out' })).toEqual([['pool', 100, 25, 8]])
     expect(before({ part: 'balancer', policy: 'round-robin' })).toEqual([['pool', 100, 40, 5]])
-    expect(before({ part: 'balancer', policy: 'weighted', weights: '1:3' })).toEqual([['pool', 100, 2 / 0.065, 6.5]])
+    expect(before({ part: 'balancer', policy: 'round-robin', weights: '1:3' })).toEqual([['pool', 100, 2 / 0.065, 6.5]])
     // Whoever is slow is called less often, and how much less is not known.
     expect(before({ part: 'balancer', policy: 'least-loaded' })).toEqual([])
   })

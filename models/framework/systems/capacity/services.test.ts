@@ -195,7 +195,7 @@ describe('advice', () => {
 
   const blind = Object.keys(balancing.builtIn).filter((policy) => isStatic(policy) && !reads(policy, 'key'))
 
-  it.each([...blind.map((policy) => ({ policy })), { policy: 'weighted', weights: '2:2:2' }])(
+  it.each([...blind.map((policy) => ({ policy })), { policy: 'round-robin', weights: '2:2:2' }])(
     'under local routing counts what a balancer with %j sends to a busy zone',
     (keys) => {
       const { warnings } = analysed(

@@ -111,7 +111,7 @@ export function spreadOverCopies(
 }
 
 /** A caller without a policy takes the copies in turn. A test holds this list to the traits of the policies. */
-const blindPolicies: readonly unknown[] = [undefined, 'random', 'round-robin', 'weighted']
+const blindPolicies: readonly unknown[] = [undefined, 'random', 'round-robin']
 
 /** The parameters of a balancer that skew its load. `models/parts/setting-of.test.ts` checks their names. */
 export type RoutingKey = 'policy' | 'weights' | 'backups' | 'replicas' | 'maxFails' | 'maxConnections'
