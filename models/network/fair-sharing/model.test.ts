@@ -108,7 +108,7 @@ describe('the theory of sharing', () => {
   it.each([
     [80, 10e6, 0.1204590075398222],
     [90, 25e6, 0.11877532642953627],
-    [70, 0, 1 / 30],
+    [70, Infinity, 1 / 30],
     [70, 100e6, 1 / 30],
   ])(
     'is that of M/M/c with c = C / r servers: %d flows per second of at most %d bit/s',
