@@ -106,9 +106,6 @@ export function doubtsInWords(rows: readonly Flagged[]): string[] {
   return clauses.length === 0 ? [] : [`${clauses.join('; ')}.`]
 }
 
-/** What a doubt says of one value, as the footnote of a table. */
-export const doubtNote = (doubt: Doubt): string => `This value ${predicates[doubt].replace('(s)', 's')}.`
-
 const upTo = (shares: readonly number[]): string => `${shares.length > 1 ? 'up to ' : ''}${percent(largest(shares), 3)}`
 
 /** The value of a flag such as `CENSORED=3`. */

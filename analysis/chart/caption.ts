@@ -44,14 +44,9 @@ export function figureCaption(study: StudyDescription, opening: string | undefin
   const shared = all[0]!.notes.filter(
     (one) => !/ of \d+ values/.test(one) && all.every(({ notes }) => notes.includes(one)),
   )
-  const areAlike = new Set(parts.map(({ chart }) => chart.doubts === undefined)).size === 1
-  const doubts =
-    areAlike && all.every((one) => one.doubts.length > 0)
-      ? doubtSentences(
-          parts[0]!.chart,
-          parts.flatMap(({ chart, data }) => inDoubt(chart, data)),
-        )
-      : []
+  const doubts = all.every((one) => one.doubts.length > 0)
+    ? doubtSentences(parts.flatMap(({ data }) => inDoubt(data)))
+    : []
   const panels = all.flatMap((one, i) => [
     `(${String.fromCodePoint(97 + i)})`,
     ...one.subject,
@@ -103,7 +98,7 @@ function sentencesOf(study: StudyDescription, chart: ChartSpec, data: ChartData)
       ...missingSentence(chart, data),
       ...qualitySentences(chart, data),
     ],
-    doubts: doubtSentences(chart, inDoubt(chart, data)),
+    doubts: doubtSentences(inDoubt(data)),
   }
 }
 
@@ -113,26 +108,15 @@ const shownIn = ({ rows, observations }: ChartData): ChartRow[] =>
     (row) => row.method !== 'theory' && (observations !== undefined || !Number.isNaN(row.estimate) || isUnbounded(row)),
   )
 
-/** The same, with only the flags that matter to the figure: an arrow says `UNSTABLE`, and a band `FEWTAIL`. */
-function inDoubt({ doubts }: ChartSpec, data: ChartData): ChartRow[] {
-  if (doubts === undefined) return data.observations === undefined ? shownIn(data) : shownIn(data).map(ofObservations)
-  const said = data.observations === undefined ? 'UNSTABLE' : 'FEWTAIL'
-  return shownIn(data).map((row) => {
-    const flags = visibleFlags(row).filter((flag) => !flag.startsWith(said))
-    // Without a steady state, a value is not also overloaded.
-    return {
-      ...row,
-      flags: isUnbounded(row) && said === 'UNSTABLE' ? flags.filter((flag) => flag !== 'OVERLOADED') : flags,
-    }
-  })
-}
+/** The same, without `FEWTAIL` where a band shows it. */
+const inDoubt = (data: ChartData): ChartRow[] =>
+  data.observations === undefined ? shownIn(data) : shownIn(data).map(ofObservations)
 
 /** The flags that a caption states beside the states: failures, wrong answers, bounds, and a mistake in the model. */
 const besideStates = /^(UNANSWERED|WRONG|OR-WRONG|AMONG-FAILURES|AT-|MORE-THAN|MISTAKE)/
 
-/** `3 of 18 values are rough and 1 is overloaded.`, then failures and bounds. With the key `doubts`, a clause for each flag. */
-function doubtSentences({ doubts }: ChartSpec, rows: readonly ChartRow[]): string[] {
-  if (doubts !== undefined) return doubtsInWords(rows)
+/** `3 of 18 values are rough and 1 is overloaded.`, then failures and bounds. */
+function doubtSentences(rows: readonly ChartRow[]): string[] {
   const found = rows.map((row) => stateIn([row]).state)
   const clauses = states
     .map((state) => [state, found.filter((one) => one === state).length] as const)
@@ -181,7 +165,7 @@ export function mapCaption(
     ...(rows.length === 0 ? [] : [estimatesSentence(study, chart, rows)]),
     ...repeatSentences(study, chart, rows),
     ...failedSentence(rows),
-    ...doubtSentences(chart, rows),
+    ...doubtSentences(rows),
   ].join(' ')
 }
 
@@ -413,8 +397,7 @@ function qualitySentences(chart: ChartSpec, data: ChartData): string[] {
     sentences.push(`No interval for ${few} of ${rows.length} values: too few replications.`)
   for (const failed of failedSentence(data.rows.filter(({ method }) => method !== 'theory'))) sentences.push(failed)
   const arrows = data.panels.some(({ arrows, cells }) => arrows.length > 0 || cells.some(({ z }) => z === Infinity))
-  if (arrows && chart.doubts !== undefined) sentences.push('An arrow marks a value that grows without bound.')
-  else if (arrows && chart.labels === 'none') sentences.push('An arrow marks overload.')
+  if (arrows && chart.labels === 'none') sentences.push('An arrow marks overload.')
   const mixed = flagged('MIXED-CODE')
   if (mixed > 0) sentences.push(`${mixed} of ${rows.length} values mix runs from different code versions.`)
   // A legend explains the marks itself.

@@ -4,16 +4,10 @@ import type { SummaryRow } from '../summary.ts'
 import type { ChartSpec, OwnStyle } from './chart-spec.ts'
 import type { Limits } from '../possible.ts'
 
-/** How an estimate that is in doubt is marked, in the words of the legend. */
-export type DoubtMark = 'lower bound' | 'uncertain'
-
 /** What puts a drawn value in doubt. */
 export interface Doubts {
   /** Absent if it is measured. */
   readonly state?: Exclude<State, 'measured'>
-  readonly doubt?: DoubtMark
-  /** Present on a latency with many failed or wrong answers. */
-  readonly hasFailures?: true
 }
 
 /** A row of the summary, or its ratio to a baseline. */

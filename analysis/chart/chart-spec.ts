@@ -124,11 +124,9 @@ const onPaper = {
   theme: oneOf(chartThemes)
     .optional()
     .describe('Colour theme: light (default, in colour) or print (black, greys and hatching).'),
-  doubts: oneOf(['marks', 'quiet', 'none'])
+  doubts: oneOf(['none'])
     .optional()
-    .describe(
-      'Marks by flag in place of the marks of the states rough, overloaded and invalid: marks, quiet (small and grey) or none. The caption states the flags.',
-    ),
+    .describe('none hides the marks of the states rough, overloaded and invalid. The caption still counts them.'),
   legend: oneOf(['above', ...corners])
     .optional()
     .describe('Position of the legend: above the panels (default), or in a corner inside the axes.'),

@@ -1,17 +1,14 @@
 /**
- * Marks on estimates. By default they show the state: rough, overloaded or invalid. With the key `doubts` they are a
- * caret for a lower bound, a dagger for a latency with many failed or wrong answers, and a question mark for any other
- * doubt. Each stands beside its point, where it covers least.
+ * Marks on estimates, which show their state: rough, overloaded or invalid. Each stands beside its point, where it
+ * covers least.
  */
-import { doubtsIn, isTooLow, unansweredOf, wrongOf } from '../doubts.ts'
 import { smallest } from '../../models/framework/values/extremes.ts'
 import { groupBy } from '../group-by.ts'
-import type { StudyDescription } from '../record.ts'
 import { gravestState } from '../state.ts'
 import { asDrawn } from './as-drawn.ts'
-import type { ChartData, ChartPanel, ChartPoint, ChartRow, DoubtMark, Doubts } from './chart-data.ts'
+import type { ChartData, ChartPanel, ChartPoint, ChartRow, Doubts } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
-import { chartMetrics, isDistribution } from './check-chart.ts'
+import { isDistribution } from './check-chart.ts'
 import { distance, dodge, Frame, Nearby, type Position, positionsIn, traceOf } from './in-view.ts'
 import { ofSeries, spreadAlong } from './markers.ts'
 import type { Offset } from './measured-layers.ts'
@@ -24,9 +21,6 @@ import { darker, ink, markerRadius, seriesStyle } from './theme.ts'
  * because the marker of the point covers it.
  */
 const visible = 0.01
-
-/** Above this share, more answers are failed or wrong than lie beyond a p99. Tables flag a mean from there on too. */
-export const manyFailures = 0.01
 
 /** Each mark with its outline within a square from -1 to 1, its sign in a heat map, and its words. */
 export const doubtMarks = {
@@ -51,40 +45,12 @@ export const doubtMarks = {
     label: 'invalid',
     meaning: 'an invalid value',
   },
-  'lower bound': {
-    shape: 'M-.9,.5L0,-.5L.9,.5',
-    sign: '>',
-    name: 'A caret',
-    label: 'lower bound',
-    meaning: 'a lower bound',
-  },
-  failures: {
-    shape: 'M0,-1L0,1.1M-.55,-.4L.55,-.4',
-    sign: '†',
-    name: 'A dagger',
-    label: 'failures > 1 %',
-    meaning: 'over 1 % failed or wrong answers',
-  },
-  uncertain: {
-    shape: 'M-.5,-.5C-.5,-1.15,.5,-1.15,.5,-.5C.5,-.1,0,-.15,0,.35M0,.9L0,.95',
-    sign: '?',
-    name: 'A question mark',
-    label: 'uncertain',
-    meaning: 'an uncertain value',
-  },
 } as const
 
 export type MarkKind = keyof typeof doubtMarks
 
-/** Whether many answers are failed or wrong in one of the latencies among some rows, or in its baseline. */
-export function failuresIn(rows: readonly (ChartRow | undefined)[]): Pick<Doubts, 'hasFailures'> {
-  const flagged = rows.flatMap((row) => [row?.flags ?? [], row?.ratio?.base?.flags ?? []])
-  const isMany = flagged.some((flags) => unansweredOf({ flags }) + wrongOf({ flags }) > manyFailures)
-  return isMany ? { hasFailures: true } : {}
-}
-
 /** The gravest state of the rows behind one drawn value. A ratio is no share, and is invalid if its baseline is. */
-export function stateIn(rows: readonly (ChartRow | undefined)[]): Pick<Doubts, 'state'> {
+export function stateIn(rows: readonly (ChartRow | undefined)[]): Doubts {
   const bases = rows.flatMap((row) => row?.ratio?.base ?? [])
   const own = rows.flatMap((row) => (row?.ratio ? { ...row, unit: '' } : (row ?? [])))
   const state = gravestState(bases) === 'invalid' ? 'invalid' : gravestState(own)
@@ -101,48 +67,14 @@ export const ofObservations = (row: ChartRow): ChartRow => ({
 export const visibleFlags = ({ estimate, flags }: ChartRow): string[] =>
   flags.filter((flag) => !(flag.startsWith('AT-') && Math.abs(Number(flag.split('=')[1]) - estimate) < visible))
 
-export function doubtMarkOf(row: ChartRow): Doubts {
-  const isUncertain = doubtsIn(visibleFlags(row)).length > 0
-  const doubt: DoubtMark | undefined = isTooLow(row) ? 'lower bound' : isUncertain ? 'uncertain' : undefined
-  return { ...(doubt && { doubt }), ...failuresIn([row]), ...stateIn([row]) }
-}
-
-/** The mark that a chart draws on a point, a box or a cell: at most one, for its gravest doubt. */
-export function marksOn({ doubts }: ChartSpec, { state, doubt, hasFailures }: Doubts): MarkKind[] {
-  if (doubts === undefined) return state === undefined ? [] : [state]
-  const mark = hasFailures && doubt !== 'lower bound' ? 'failures' : doubt
-  return doubts === 'none' || mark === undefined ? [] : [mark]
-}
-
-/**
- * A chart without daggers, if the failures behind them are drawn themselves.
- * @param beside The charts of its figure, and itself.
- */
-export function withoutShownFailures(
-  study: StudyDescription,
-  { chart, data }: Drawn,
-  beside: readonly ChartSpec[],
-): ChartData {
-  const pointsOf = ({ x, by, facet, where }: ChartSpec): string => JSON.stringify([x, by, facet, where])
-  const alike = beside.filter((other) => pointsOf(other) === pointsOf(chart) && !isDistribution(other))
-  const shown = alike.flatMap((other) => [other.x, ...chartMetrics(other)])
-  const shares = study.metrics
-    .filter(({ name }) => [chart.x, ...chartMetrics(chart)].includes(name))
-    .flatMap(({ success, failure }) => success ?? failure ?? [])
-  if (shares.length === 0 || !shares.every((name) => shown.includes(name))) return data
-  const plain = <T extends Doubts>({ hasFailures: _, ...rest }: T): Omit<T, 'hasFailures'> => rest
-  const panels = data.panels.map((panel) => ({
-    ...panel,
-    points: panel.points.map(plain),
-    boxes: panel.boxes.map(plain),
-  }))
-  return { ...data, panels }
-}
+/** The mark that a chart draws on a point, a box or a cell, if any. */
+export const marksOn = ({ doubts }: ChartSpec, { state }: Doubts): MarkKind[] =>
+  doubts === 'none' || state === undefined ? [] : [state]
 
 /** The points of a panel that are in view, and the tops of its boxes. */
 function anchorsIn(drawn: Drawn, panel: ChartPanel): ChartPoint[] {
   const frame = new Frame(drawn, panel)
-  const tops = panel.boxes.map(({ x, series, median: y, highWhisker: high, state, doubt, hasFailures }): ChartPoint => {
+  const tops = panel.boxes.map(({ x, series, median: y, highWhisker: high, state }): ChartPoint => {
     return {
       x,
       y,
@@ -153,8 +85,6 @@ function anchorsIn(drawn: Drawn, panel: ChartPanel): ChartPoint[] {
       segment: 0,
       alone: true,
       ...(state && { state }),
-      ...(doubt && { doubt }),
-      ...(hasFailures && { hasFailures }),
     }
   })
   return [...panel.points, ...tops].filter((point) => frame.has(point))
@@ -177,13 +107,19 @@ export function markSentences(chart: ChartSpec, data: ChartData): string[] {
 }
 
 /** Half the height of a mark, in points. */
-const radiusOf = ({ doubts }: ChartSpec, labelSize: number): number => (doubts === 'quiet' ? 0.21 : 0.3) * labelSize
+const radiusOf = (labelSize: number): number => 0.3 * labelSize
 
-export function doubtLook(chart: ChartSpec, mark: MarkKind, labelSize: number, stroke = ink): Spec {
-  const radius = radiusOf(chart, labelSize)
-  const line = chart.doubts === 'quiet' ? { stroke: '#8A8A8A', strokeWidth: 0.5 } : { stroke, strokeWidth: 0.7 }
+export function doubtLook(mark: MarkKind, labelSize: number, stroke = ink): Spec {
+  const radius = radiusOf(labelSize)
   const fill = mark === 'overloaded' ? stroke : 'transparent'
-  return { shape: doubtMarks[mark].shape, size: 4 * radius * radius, fill, strokeCap: 'round', ...line }
+  return {
+    shape: doubtMarks[mark].shape,
+    size: 4 * radius * radius,
+    fill,
+    strokeCap: 'round',
+    stroke,
+    strokeWidth: 0.7,
+  }
 }
 
 /** What it costs a mark to cover a line, to be near another series, to move a step, and to cover a point or a text. */
@@ -219,7 +155,7 @@ export function doubtLayers(figure: Figure, panel: ChartPanel, range: AxisRange,
     const index = data.series.indexOf(point.series)
     const isBlack = hasBars(chart) || isShared || data.series.length < 2
     const color = isBlack ? ink : darker(seriesStyle(data, index, grid.look.theme).color)
-    const look = doubtLook(chart, mark, grid.look.labelSize, color)
+    const look = doubtLook(mark, grid.look.labelSize, color)
     const values = same.map(({ point: { x, y, series }, dx, dy }) => {
       const right = dx + (hasBars(chart) ? 0 : dodge(data, index))
       return { x, y, series, dx: Number(right.toFixed(2)), dy: Number(dy.toFixed(2)) }
@@ -239,7 +175,7 @@ export function marksHeight(figure: Figure, ranges: ReadonlyMap<number, AxisRang
     const at = positionsIn(figure, range)
     return placeMarks(figure, panel, range).map(({ point, dy }) => at(point)[1] + dy)
   })
-  return Math.max(0, Math.ceil(radiusOf(chart, grid.look.labelSize) - smallest(tops)) - 2)
+  return Math.max(0, Math.ceil(radiusOf(grid.look.labelSize) - smallest(tops)) - 2)
 }
 
 /** Each mark takes the place that costs least. Points in one place share a mark, and a distribution has one halfway along. */
@@ -252,7 +188,7 @@ function placeMarks(figure: Figure, panel: ChartPanel, range: AxisRange): Placed
     return isDistribution(chart) ? spreadAlong(mine, at, 0.5, 1) : mine
   })
   if (marked.length === 0) return []
-  const radius = radiusOf(chart, grid.look.labelSize)
+  const radius = radiusOf(grid.look.labelSize)
   const marker = markerRadius(grid.look.labelSize)
   const step = radius + marker + 1.3
   const points = new Nearby<number>(step - 0.4)
@@ -295,7 +231,7 @@ function placeMarks(figure: Figure, panel: ChartPanel, range: AxisRange): Placed
         same.isShared ||= same.point.series !== point.series
         return []
       }
-      const pointsUp = mark === 'lower bound' || mark === 'overloaded'
+      const pointsUp = mark === 'overloaded'
       const places = placesOf(point).filter((place) => !pointsUp || hasBars(chart) || place[1] <= y)
       const totals = places.map(
         (position, i) => costAt(position, point) + (distance(position, [x, y]) / step) * costs.step + i / 100,

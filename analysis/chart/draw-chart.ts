@@ -22,7 +22,6 @@ import type { ChartData } from './chart-data.ts'
 import type { ChartSpec, FigureSpec } from './chart-spec.ts'
 import { hasLogY, ignoredKeys } from './check-chart.ts'
 import { hasDirectLabels } from './direct-labels.ts'
-import { withoutShownFailures } from './doubt-marks.ts'
 import { legendWarnings } from './legend-entries.ts'
 import { measuredStyle, mostSeries } from './theme.ts'
 import { readChart } from './read-chart.ts'
@@ -106,7 +105,7 @@ export async function drawFigure(
   const labels = [...new Set(read.flatMap(({ data }) => data.measured?.labels ?? []))]
   const parts = read.map(({ chart, data }) => ({
     chart: { ...chart, doubts: figure.doubts ?? chart.doubts, legend: figure.legend ?? chart.legend },
-    data: withMarksOf(labels, withoutShownFailures(study, { chart, data }, charts)),
+    data: withMarksOf(labels, data),
   }))
   const title = figure.title ?? study.title
   const caption = figureCaption(study, figure.caption ?? (title === study.name ? undefined : title), parts)

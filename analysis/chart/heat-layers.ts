@@ -34,14 +34,14 @@ const signsOf = (chart: ChartSpec, cell: ChartCell): string =>
 /** @param hasRoom for its number; without, a cell in doubt has only its signs */
 function cellText(chart: ChartSpec, cell: ChartCell, { whole }: ColorScale, hasRoom = true): string {
   if (!Number.isFinite(cell.z)) return cell.z === Infinity ? '↑' : '–'
-  const signs = chart.doubts === 'quiet' ? '' : signsOf(chart, cell)
+  const signs = signsOf(chart, cell)
   const value = hasRoom ? shortNumber(cell.z, whole) : ''
-  return signs === '>' || signs === '~' ? signs + value : value + signs
+  return signs === '~' ? signs + value : value + signs
 }
 
 /**
  * Coloured cells with their values where those fit. A cell without a value is white with a dash; one whose value grows
- * without bound has an arrow. Quiet signs of doubt stand in the corner.
+ * without bound has an arrow.
  */
 export function heatLayers({ chart, data, grid }: Figure, panel: ChartPanel): Spec[] {
   const scale = data.colors
@@ -60,15 +60,9 @@ export function heatLayers({ chart, data, grid }: Figure, panel: ChartPanel): Sp
   })
   const written = cells.filter(({ text }) => text !== '')
   const asIs = (field: string): Spec => ({ field, type: 'nominal', scale: null, legend: null })
-  const quiet = cells.flatMap(({ x, y, ink }, i) => {
-    const text = chart.doubts === 'quiet' ? signsOf(chart, panel.cells[i]!) : ''
-    return text === '' ? [] : { x, y, ink, text }
-  })
-  const corner = { align: 'right', baseline: 'top', dx: cellWidth / 2 - 1, dy: 0.5 - cellHeight / 2, opacity: 0.6 }
   const words = { text: { field: 'text', type: 'nominal' }, color: asIs('ink') }
   return [
     layer('rect', { stroke: 'white', strokeWidth: 0.5 }, cells, { color: asIs('fill') }),
     layer('text', { fontSize: labelSize, baseline: 'middle' }, written, words),
-    ...(quiet.length === 0 ? [] : [layer('text', { fontSize: 0.7 * labelSize, ...corner }, quiet, words)]),
   ]
 }

@@ -64,8 +64,8 @@ export function entriesOf(declared: Drawn, look: Look): Entry[] {
     .filter((mark) => mark !== 'overloaded')
     .map((mark): Entry => {
       const { label, sign } = doubtMarks[mark]
-      const key = isMap ? { sign } : { symbol: doubtLook(chart, mark, look.labelSize) }
-      return { kind: 'mark', label, keys: [key], words: !isMap && mark === 'lower bound' ? '^' : sign }
+      const key = isMap ? { sign } : { symbol: doubtLook(mark, look.labelSize) }
+      return { kind: 'mark', label, keys: [key], words: sign }
     })
   const hasArrows = isMap
     ? data.panels.some(({ cells }) => cells.some(({ z }) => z === Infinity))
@@ -77,7 +77,7 @@ export function entriesOf(declared: Drawn, look: Look): Entry[] {
     ...marks,
     {
       kind: 'mark',
-      label: chart.doubts === undefined ? 'overloaded' : 'unbounded',
+      label: 'overloaded',
       keys: hasArrows || drawnMarks.includes('overloaded') ? [isMap ? { sign: '↑' } : arrow(look.labelSize)] : [],
       words: '↑',
     },

@@ -176,41 +176,25 @@ describe('marks of doubt', () => {
     expect(layersOf(drawn).at(-1)!.data.values).toMatchObject([{ label: 'Paper' }])
   })
 
-  it.each([
-    [['UNANSWERED=0.008'], false],
-    [['UNANSWERED=0.008', 'WRONG=0.008'], true],
-    [['WRONG=0.096'], true],
-  ])('for %j name failed or wrong answers: %s', (flags, isMarked) => {
-    for (const keys of [{}, { kind: 'bar' }, { kind: 'scatter' }, map] satisfies Keys[])
-      expect(labels(read(flagged(...flags), { ...keys, doubts: 'marks' })).includes('failures > 1 %')).toBe(isMarked)
-  })
-
-  it('mark each ratio to a baseline with many failures', () => {
-    const { points } = read(flagged('WRONG=0.1'), { baseline: { a: 2 } }).data.panels[0]!
-    expect(points.filter(({ hasFailures }) => hasFailures).map(({ x }) => x)).toEqual([2, 2])
-  })
-
-  it.each(['ecdf', 'box'])('put one dagger on the %s whose requests fail', (id) => {
-    const chart = { ...galleryStudy.charts.find((one) => one.id === id)!, doubts: 'marks' as const }
+  it.each(['ecdf', 'box'])('are one on the %s that is rough', (id) => {
+    const chart = galleryStudy.charts.find((one) => one.id === id)!
     const runs = galleryRuns().map((run) => ({ ...run, factors: run.parameters }))
     const rows = summarise(galleryStudy, runs).map((row) => ({
       ...row,
-      flags: row.point === 's1l0.9' ? ['UNANSWERED=0.2'] : [],
+      flags: row.point === 's1l0.9' ? ['SHORT'] : [],
     }))
     const data = readChart(galleryStudy, chart, rows, { runs: () => runs as RunRow[] })
     expect(doubtLayer({ chart, data }).data.values).toMatchObject([{ series: '1', dy: expect.any(Number) }])
-    expect(markSentences(chart, data)).toEqual(['A dagger marks over 1 % failed or wrong answers.'])
+    expect(markSentences(chart, data)).toEqual(['A tilde marks a rough value.'])
   })
 
-  it('are smaller when quiet, and absent with none, while the caption keeps the doubt', async () => {
-    const size = (doubts: ChartSpec['doubts']): number => doubtLayer(read(flagged('SHORT'), { doubts })).mark.size
-    expect(size('quiet')).toBeLessThan(size('marks') / 2)
+  it('are absent with none, while the caption stays the same', async () => {
     for (const keys of [{}, map]) {
       const plain = await draw(flagged(), keys)
       const none = await draw(flagged('SHORT'), { ...keys, doubts: 'none' })
       expect(none.svg.replace(/<desc>.*/, '')).toBe(plain.svg.replace(/<desc>.*/, ''))
-      expect(none.caption).toMatch(/too short/)
-      expect(none.caption).not.toMatch(/marks an uncertain/)
+      expect(none.caption).toContain('1 of 4 values is rough.')
+      expect(none.caption).toBe((await draw(flagged('SHORT'), keys)).caption)
     }
   })
 

@@ -3,7 +3,6 @@ import { svgFaults } from '../testing/picture-checks.ts'
 import { readPicture } from '../testing/read-picture.ts'
 import { type SamplePoint, sampleVariants } from '../testing/sample-variants.ts'
 import type { ChartSpec } from './chart-spec.ts'
-import { marksOn } from './doubt-marks.ts'
 import { drawChart, drawFigure } from './draw-chart.ts'
 import { withLegends } from './legend.ts'
 import { readChart } from './read-chart.ts'
@@ -146,26 +145,6 @@ describe('a lone curve in a figure', () => {
 
   it('has the look of its level if the legend names that', () => {
     expect(lookBeside('B')).toEqual(looks(line)['B'])
-  })
-})
-
-describe('marks of doubt', () => {
-  const marked: ChartSpec = { ...line, doubts: 'marks' }
-
-  it('are one for a point, the gravest', () => {
-    expect(marksOn(marked, { doubt: 'lower bound', hasFailures: true })).toEqual(['lower bound'])
-    expect(marksOn(marked, { doubt: 'uncertain', hasFailures: true })).toEqual(['failures'])
-  })
-
-  it('leave out failures that another panel shows at the same points', async () => {
-    const metrics = study.metrics.map((one) => (one.name === 'wait' ? { ...one, success: 'cost' } : one))
-    const rows = summary.map((row) => (row.metric === 'wait' ? { ...row, flags: ['UNANSWERED=0.2'] } : row))
-    const hasDagger = async (other: Partial<ChartSpec>) => {
-      const charts = [marked, { ...marked, id: 'd', y: 'cost', ...other }]
-      const { svg } = await drawFigure({ ...study, metrics, charts }, { id: 'f', charts: ['c', 'd'] }, rows)
-      return textsOf(svg).some((text) => text.startsWith('failures'))
-    }
-    expect([await hasDagger({}), await hasDagger({ where: { variant: 'A' } })]).toEqual([false, true])
   })
 })
 

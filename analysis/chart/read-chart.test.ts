@@ -180,21 +180,19 @@ describe('the caption', () => {
 
   it('says how many values leave out waits that went on at the end of a run', () => {
     const flagged = rows([1, 2, 3, 4]).map((row, i) => (i === 0 ? { ...row, flags: ['CENSORED=3'] } : row))
-    expect(
-      chartCaption(sampleStudy, { ...byServers, doubts: 'marks' }, readChart(sampleStudy, byServers, flagged)),
-    ).toMatch(
-      /intervals\. 1 of \d+ values falls short of the true value, because requests were still waiting when a run ended\.$/,
+    expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, flagged))).toMatch(
+      / 1 of \d+ values falls short of the true value, because requests were still waiting when a run ended\.$/,
     )
   })
 
   it('takes no censored share for a lower bound', () => {
     const flagged = rows([1, 2, 3, 4]).map((row) => ({ ...row, unit: '1', flags: ['CENSORED=3'] }))
-    expect(
-      chartCaption(sampleStudy, { ...byServers, doubts: 'marks' }, readChart(sampleStudy, byServers, flagged)),
-    ).toMatch(/intervals\. 4 of 4 values leave out requests that were still waiting/)
+    expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, flagged))).toMatch(
+      /intervals\. 4 of 4 values are \w+\.$/,
+    )
   })
 
-  it('explains the marks on values in doubt, which a bound gets only if it is far enough to be seen', () => {
+  it('explains the marks, and states a bound only if it is far enough to be seen', () => {
     const flags = [['CENSORED=3', 'MORE-THAN=240'], ['SHORT'], ['AT-LEAST=0.999'], ['AT-LEAST=0.9']]
     const waits = rows([1, 1, 1, 1]).filter(({ metric }) => metric === 'meanWait')
     const data = readChart(
@@ -202,14 +200,8 @@ describe('the caption', () => {
       byServers,
       waits.map((row, i) => ({ ...row, flags: flags[i]! })),
     )
-    expect(data.panels[0]!.points.map(({ doubt }) => doubt)).toEqual([
-      'lower bound',
-      'uncertain',
-      undefined,
-      'uncertain',
-    ])
-    expect(chartCaption(sampleStudy, { ...byServers, labels: 'none', doubts: 'marks' }, data)).toMatch(
-      /A question mark marks an uncertain value\. 1 of 4 values gives only a lower bound, .*; 1 comes from runs too short .*; 1 equals 100 %/,
+    expect(chartCaption(sampleStudy, { ...byServers, labels: 'none' }, data)).toMatch(
+      /A tilde marks a rough value\. .* 1 of 4 values gives only a lower bound, .*; 1 equals 100 %/,
     )
   })
 

@@ -30,7 +30,7 @@ import { readObservations } from './read-observations.ts'
 import { overBaseline } from './baseline.ts'
 import { withPublished } from './published.ts'
 import { keptRows, type Selection, StudyColumns } from './study-columns.ts'
-import { doubtMarkOf, withoutShownFailures } from './doubt-marks.ts'
+import { stateIn } from './doubt-marks.ts'
 import { withErrorBars } from './error-bars.ts'
 import { withUnit } from './text.ts'
 import { axisUnit, ownLabel, shownUnit, type ShownUnit } from './units.ts'
@@ -61,8 +61,7 @@ export function readChart(
   // The middles of logarithmic bins are no round numbers.
   const { xTicks: _, ...withEvenTicks } = drawn
   const isOfBins = chart.xScale === 'log' && described.metrics.some(({ by }) => by === chart.x)
-  const plain = withErrorBars(chart, withPublished(chart, isOfBins ? withEvenTicks : drawn))
-  const data = withoutShownFailures(shown, { chart, data: plain }, [chart])
+  const data = withErrorBars(chart, withPublished(chart, isOfBins ? withEvenTicks : drawn))
   const { notes } = placeMeasurements(study, chart, sources.measured?.() ?? [])
   const ofMeasurements = notes.map((note) => `Chart "${chart.id}" ${note}.`)
   const labels = labelsIn(chart, data)
@@ -202,7 +201,7 @@ function readHeatMap(study: StudyDescription, chart: ChartSpec, rows: readonly S
         const place = { x: columns.label(chart.x, xLevel), y: columns.label(y, yLevel) }
         if (row !== undefined && isUnbounded(row)) return { ...place, z: Infinity }
         if (row !== undefined && usable(row.estimate))
-          return { ...place, z: row.estimate * unit.factor, ...doubtMarkOf(row) }
+          return { ...place, z: row.estimate * unit.factor, ...stateIn([row]) }
         gaps++
         return { ...place, z: NaN }
       })

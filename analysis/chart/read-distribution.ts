@@ -8,13 +8,13 @@ import { largest, smallest } from '../../models/framework/values/extremes.ts'
 import { type ChartBox, type ChartData, type ChartPanel, type ChartPoint, Gaps, nothingDrawn } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { chartSource, isSurvival, yMetrics } from './check-chart.ts'
-import { failuresIn, stateIn } from './doubt-marks.ts'
+import { stateIn } from './doubt-marks.ts'
 import { keptRows, StudyColumns } from './study-columns.ts'
 import { withUnit } from './text.ts'
 import { axisUnit, ownLabel, type ShownUnit } from './units.ts'
 import { step } from './scales.ts'
 import { unendedCount } from '../unended.ts'
-import { isTooLow, numberIn } from '../doubts.ts'
+import { numberIn } from '../doubts.ts'
 import { toDigits } from '../../models/framework/values/numbers.ts'
 
 /** Fewest runs behind a band, as behind any interval. */
@@ -66,7 +66,7 @@ function readValues(columns: StudyColumns, runs: readonly RunRow[], rows: readon
       const total = bounds.filter(isMine).reduce((n, { flags }) => n + (numberIn(flags, 'MISSING') ?? 0), values.length)
       const ended = bounds.filter(isMine).reduce((n, row) => n - unendedCount(row), total)
       counts.push(total)
-      const marks = { ...failuresIn(rows.filter(isMine)), ...stateIn(rows.filter(isMine)) }
+      const marks = stateIn(rows.filter(isMine))
       if (chart.kind === 'histogram') return bins(values, edges, selection.label).map((bin) => ({ ...bin, ...marks }))
       const rising = steps(values, total, ended, selection.label, chart.band === 'none' ? NaN : study.confidence)
       return rising.map((step) => ({
@@ -147,11 +147,7 @@ function readBoxes(columns: StudyColumns, runs: readonly RunRow[], rows: readonl
         const isMine = (row: RunRow | SummaryRow): boolean =>
           columns.isInPanel(row, facet) && columns.isInSeries(row, selection) && columns.isAt(row, chart.x, level)
         const selectedRows = rows.filter((row) => row.metric === selection.metric && isMine(row))
-        const marks = {
-          ...failuresIn(selectedRows),
-          ...stateIn(selectedRows),
-          ...(selectedRows.some(isTooLow) && { doubt: 'lower bound' as const }),
-        }
+        const marks = stateIn(selectedRows)
         const values = finished
           .filter(isMine)
           .map((run) => run.responses[selection.metric] ?? NaN)

@@ -8,7 +8,7 @@ import type { SummaryRow } from '../summary.ts'
 import { type ChartData, type ChartPoint, Gaps, isUnbounded, type PlacedPoint, segmented } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { yMetrics } from './check-chart.ts'
-import { doubtMarkOf, failuresIn, stateIn } from './doubt-marks.ts'
+import { stateIn } from './doubt-marks.ts'
 import { limitsOfRows, scaledLimits } from '../possible.ts'
 import { observedIn } from './limits.ts'
 import { MeasuredMarks, rateTolerance } from './measured.ts'
@@ -65,7 +65,7 @@ export function readEstimates(
     const [low, high] = hasInterval ? [row.low * factor, row.high * factor] : [y, y]
     const isRepeated = !x.isMetric && isAbsent(study, row.factors[chart.x])
     const limits = scaledLimits(possible(row.metric), factor)
-    const doubts = { ...doubtMarkOf(row), ...failuresIn([xRow]), ...stateIn([row, xRow]) }
+    const doubts = stateIn([row, xRow])
     return { x: at, y, low, high, hasInterval, limits, series, ...doubts, ...(isRepeated && { isRepeated }) }
   }
 
@@ -76,7 +76,6 @@ export function readEstimates(
       if (point === undefined) return []
       const { low, high } = xRow!
       return {
-        ...(doubtMarkOf(xRow!).doubt && { doubt: 'uncertain' }),
         ...point,
         ...(low <= high && chart.band !== 'none' && { xInterval: [low * x.unit.factor, high * x.unit.factor] }),
         xLimits: scaledLimits(possible(chart.x), x.unit.factor),

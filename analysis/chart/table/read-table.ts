@@ -7,7 +7,7 @@
  * measurements are left out.
  * @module
  */
-import { type Doubt, doubtNote, doubtsIn, mayBeWrong, unansweredOf } from '../../doubts.ts'
+import { mayBeWrong, unansweredOf, wrongOf } from '../../doubts.ts'
 import { AnalysisError } from '../../errors.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'
 import { formatEstimate } from '../../format.ts'
@@ -21,7 +21,7 @@ import { tableCaption } from '../caption.ts'
 import { type ChartRow, isUnbounded } from '../chart-data.ts'
 import type { ChartSpec } from '../chart-spec.ts'
 import { yMetrics } from '../check-chart.ts'
-import { failuresIn, manyFailures, stateIn } from '../doubt-marks.ts'
+import { stateIn } from '../doubt-marks.ts'
 import { pairingOf } from '../paired-runs.ts'
 import { chartRows, readable } from '../read-chart.ts'
 import { StudyColumns } from '../study-columns.ts'
@@ -65,27 +65,17 @@ const stateNotes: Readonly<Record<string, string>> = {
   invalid: 'Invalid: a run has failed, or the model or its network gives a wrong value.',
 }
 
-/** The flags that get a footnote, besides the doubts. */
+/** The flags that no state covers, and that get a footnote. */
 const remarks: Readonly<Record<string, string>> = {
-  INFINITE: 'The mean is infinite.',
-  FAILED: 'Without the runs that failed.',
-  MISSING: 'Without the runs that have no value.',
-  UNFINISHED: 'Some planned runs are missing.',
   'MIXED-CODE': 'From runs of different code versions.',
-  'FEW-REPLICATIONS': 'Too few replications for an interval.',
   COVERS: 'The most extreme run, which has no interval.',
 }
 
-const notedFlags = ({ flags }: SummaryRow): string[] => [
-  ...doubtsIn(flags),
-  ...Object.keys(remarks).filter((name) => flags.some((flag) => flag.split('=')[0] === name)),
-]
-
-/** What the footnotes of a value are about: its state and the remarks that no state covers, or with `doubts` its flags. */
-function notesOn({ doubts }: ChartSpec, row: ChartRow): string[] {
-  if (doubts !== undefined) return notedFlags(row)
+/** What the footnotes of a value are about: its state and its remarks. */
+function notesOn(row: ChartRow): string[] {
   const { state } = stateIn([row])
-  return [...(state ? [state] : []), ...notedFlags(row).filter((flag) => flag === 'MIXED-CODE' || flag === 'COVERS')]
+  const flags = Object.keys(remarks).filter((name) => row.flags.some((flag) => flag.split('=')[0] === name))
+  return [...(state ? [state] : []), ...flags]
 }
 
 /** @throws AnalysisError when the table names something that the study lacks, or two design points would share a cell. */
@@ -127,7 +117,7 @@ export function readTable(
     study,
     pairingOf(readable(sources.runs)),
   )
-  const flags = [...new Set(rows.flatMap((row) => notesOn(chart, row)))]
+  const flags = [...new Set(rows.flatMap((row) => notesOn(row)))]
   const markOf = (flag: string): string => String.fromCodePoint(97 + flags.indexOf(flag))
   const possible = limitsOfRows(shown.metrics, rows, () => readable(sources.runs))
   const cell = (row: ChartRow | undefined, unit: ShownUnit): TableCell =>
@@ -135,7 +125,7 @@ export function readTable(
       ? { value: '–', rest: '', marks: '', isBest: false }
       : {
           ...inUnit(row, unit, possible(row.metric), shown.metrics),
-          marks: notesOn(chart, row).map(markOf).sort().join(','),
+          marks: notesOn(row).map(markOf).sort().join(','),
           isBest: bold.has(row),
         }
   const [title, ...method] = tableCaption(study, chart, rows)
@@ -160,7 +150,7 @@ export function readTable(
     method: method.join(' '),
     footnotes: flags.map((flag) => ({
       mark: markOf(flag),
-      text: stateNotes[flag] ?? remarks[flag] ?? doubtNote(flag as Doubt),
+      text: stateNotes[flag] ?? remarks[flag]!,
     })),
     xTitle: columns.factorTitle(chart.x),
     xLabels: columns.labels(chart.x),
@@ -202,8 +192,11 @@ function inUnit(
   return { row, value, rest: text.slice(value.length) }
 }
 
+/** Above this share, more answers are failed or wrong than lie beyond a p99. */
+const manyFailures = 0.01
+
 /** Whether a row says that many requests fail at its design point: a latency by its flags, a success rate by its value. */
 function showsFailures({ metrics }: StudyDescription, row: SummaryRow): boolean {
   const isSuccess = metrics.some(({ name, kind }) => name === row.metric && kind === 'success')
-  return isSuccess ? 1 - row.estimate > manyFailures : failuresIn([row]).hasFailures === true
+  return (isSuccess ? 1 - row.estimate : unansweredOf(row) + wrongOf(row)) > manyFailures
 }

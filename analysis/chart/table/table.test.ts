@@ -51,13 +51,6 @@ describe('a table', () => {
     expect(markdown).toMatch(/\(37 % fail\)<sup>a<\/sup>.*a<\/sup> Rough: [^<]*$/s)
   })
 
-  it('shows flags and failures', () => {
-    const { markdown } = tableTexts(read(flagged('A', 'SHORT', 'FAILED=1', 'UNANSWERED=0.37'), { doubts: 'marks' }))
-    expect(markdown).toMatch(
-      /\| 2.00 ± 0.10 \(37 % fail\)<sup>a,b<\/sup>.*a<\/sup> This value comes from runs too short.*b<\/sup> Without the runs that failed/s,
-    )
-  })
-
   it.each(['', ' (At 1 of 2 design points.)'])('states a doubt about its study without the advice%s', (points) => {
     const fact = 'The default warm-up of 20s hides the peak of clients.rate at 9.904s.'
     const study = { ...two.study, doubts: [`${fact} Give a --warm-up that ends before it.${points}`] }

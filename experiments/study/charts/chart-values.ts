@@ -69,10 +69,7 @@ const needs: Partial<
   Record<keyof ChartSpec, readonly [has: (chart: ChartSpec, study: StudyDescription) => boolean, what: string]>
 > = {
   of: [({ kind }) => ['cdf', 'ccdf', 'histogram'].includes(kind), 'the kind cdf, ccdf or histogram'],
-  doubts: [
-    ({ kind, doubts }) => kind !== 'timeseries' && (doubts === 'marks' || keysOfKind[kind] === undefined),
-    'another kind than timeseries, which has no marks of doubt; a table or map takes only marks',
-  ],
+  doubts: [({ kind }) => kind !== 'timeseries', 'another kind than timeseries, which has no marks'],
   band: [
     ({ kind, band }) => band !== 'bars' || !['heatmap', 'box', 'histogram'].includes(kind),
     'for bars, another kind than heatmap, box or histogram',
@@ -137,8 +134,8 @@ const needs: Partial<
 
 /** The kinds that have only a few of the keys. */
 const keysOfKind: Partial<Record<ChartSpec['kind'], readonly string[]>> = {
-  table: 'id title kind x y by where order names baseline xUnit yUnit caption doubts'.split(' '),
-  map: 'id title kind facet where order names size width height columns font fontSize theme caption doubts'.split(' '),
+  table: 'id title kind x y by where order names baseline xUnit yUnit caption'.split(' '),
+  map: 'id title kind facet where order names size width height columns font fontSize theme caption'.split(' '),
 }
 
 /** Values that say what a chart does anyway. */
