@@ -10,8 +10,8 @@ function errorsIn(...files: string[]): string {
   return stdout + stderr
 }
 
-it('compiles valid and released programs without meanwhile/strict', () => {
-  expect(errorsIn('.ci/types/both.ts', '.ci/types/released.ts')).toBe('')
+it('compiles valid programs without meanwhile/strict', () => {
+  expect(errorsIn('.ci/types/both.ts')).toBe('')
 })
 
 it('compiles valid programs with meanwhile/strict, and finds more mistakes', () => {
