@@ -79,9 +79,26 @@ describe('a table as people save it', () => {
     )
   })
 
-  it('refuses a title above the names of the columns', () => {
-    expect(() => cells('\nMeasured in May,,\na,b,c\n1,2,3\n')).toThrow(
-      'line 2: "Measured in May" is the only cell in the first row; expected a name for each column there',
+  it.each([
+    'Load test 5 Jan\na,b,c\n1,2,3\n',
+    '\nMeasured in May,,\n,,\na,b,c\n1,2,3\n',
+    'Load test, 5 Jan\nby the team\n\na,b,c\n1,2,3\n',
+    '"Load test; May, June"\r\na\tb\tc\r\n1\t2\t3\r\n',
+    'sep=;\nMay, June, July\na;b;c\n1;2;3\n',
+  ])('skips the title in %j, and keeps the numbers of the lines', (text) => {
+    const rows = tableRows(text, fail)
+    expect(rows.map((row) => row.cells.join())).toEqual(['a,b,c', '1,2,3'])
+    expect(rows[1]!.line).toBe(text.split('\n').length - 1)
+  })
+
+  it('takes the name of a single column for no title', () => {
+    expect(cells('latency\n1,5\n2,5\n')).toEqual([['latency'], ['1,5'], ['2,5']])
+    expect(cells('time\nJan 5, 2026\nJan 6, 2026\n')[0]).toEqual(['time'])
+  })
+
+  it('refuses a single cell above rows of values', () => {
+    expect(() => cells('\nlatency (ms),,\na,2,3\nb,2,3\n')).toThrow(
+      'line 2: "latency (ms)" is the only cell in the first row; expected a name for each column there',
     )
   })
 

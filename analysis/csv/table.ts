@@ -22,17 +22,19 @@ const NOTHING = '\u001f'
 
 /**
  * The rows of a table as people, spreadsheets and other programs save it: cells parted by commas, semicolons or tabs, with
- * line ends of any kind, and with decimal commas where no comma parts cells. Empty rows and columns are skipped.
+ * line ends of any kind, and with decimal commas where no comma parts cells. A title above the header, and empty
+ * rows and columns, are skipped.
  */
 export function tableRows(written: string, fail: Fail, { comments, spaces, exact }: TableForm = {}): TableRow[] {
   // With `exact`, if the first line ends in a plain \n, any \r is taken to belong to a cell and is kept.
   const lines = exact && !/^.*\r/.test(written) ? written : written.replace(/\r\n?/g, '\n')
   // A row that begins with #DIV/0! is no comment.
-  const text = comments
+  const titled = comments
     ? lines.replace(/^([^\S\n]*)(#(?:DIV\/0!|N\/A|VALUE!|REF!|NUM!|NAME\?|NULL!))/gm, '$1"$2"')
     : lines
   // A spreadsheet may declare the separator in the first line.
-  const note = /^\uFEFF?sep=(.)\n/i.exec(text)
+  const note = /^\uFEFF?sep=(.)\n/i.exec(titled)
+  const text = withoutTitle(titled, note === null ? 0 : 1, comments)
   const [[first = ''] = [], [second = ''] = []] = text
     .slice(note?.[0].length)
     .matchAll(comments ? /^[^\S\n]*[^\s#].*/gm : /^[^\S\n]*\S.*/gm)
@@ -51,6 +53,43 @@ export function tableRows(written: string, fail: Fail, { comments, spaces, exact
   const whole = withoutEmptyColumns(rows)
   if (separator === ';') refuseGroups(whole, fail)
   return separator === ',' || separator === NOTHING || !text.includes(',') ? whole : withDecimalPoints(whole, fail)
+}
+
+/** Most lines of a title, with the empty lines and comments around it. */
+const titleLines = 20
+/** A number, a date or a time, or a piece of `uniform(1, 2)`. `95th` and `99%` are names. */
+const noName = /^[-+]?[\d.]+(?:$|[ :/-]|[mµun]?s$)|\([^)]*$/
+
+/**
+ * Empties the lines of a title: those of one cell or of prose, above a row of several names.
+ * @param from index of the first line that may belong to it
+ */
+function withoutTitle(text: string, from: number, comments = false): string {
+  const lines = text.split('\n', titleLines)
+  const isFilled = (line: string): boolean => /[^\s,;"]/.test(line) && !(comments && /^\s*#/.test(line))
+  const filled = lines.flatMap((line, i) => (i >= from && isFilled(line) ? { line, i } : []))
+  const header = filled.find(({ line }, k) => {
+    const above = filled.slice(0, k).map((one) => one.line)
+    return k > 0 && isTitle(above, line, filled[k + 1]?.line ?? '')
+  })
+  if (header === undefined) return text
+  const title = lines.slice(0, header.i)
+  return title.map((line, i) => (i < from ? line : '')).join('\n') + text.slice(title.join('\n').length)
+}
+
+function isTitle(lines: readonly string[], header: string, firstRow: string): boolean {
+  const separator = separatorOf(header, firstRow)
+  const cellsOf = (line: string): string[] =>
+    line
+      .replace(/"([^"]*)"/g, (_, quoted: string) => quoted.replaceAll(separator, ' '))
+      .split(separator)
+      .map((cell) => cell.trim())
+      .filter(Boolean)
+  const names = cellsOf(header)
+  if (names.length < 2 || !firstRow.includes(separator) || names.some((name) => noName.test(name))) return false
+  const isProse = (line: string): boolean =>
+    line.includes(', ') && !header.includes(', ') && cellsOf(line).length < names.length
+  return lines.every((line) => !line.startsWith('```') && (cellsOf(line).length === 1 || isProse(line)))
 }
 
 /** The separator that gives the first line most cells; or a tab or semicolon that gives both lines equally many, as names may have commas. */
@@ -104,11 +143,11 @@ function plainRows(text: string, { delimiter, trim, from_line: from, comment }: 
   return rows
 }
 
-/** What stands above the names of the columns would be taken for one of them. */
+/** A single cell above rows of values may be a title, or the name and unit of one of the columns. */
 function refuseTitle([first, ...others]: readonly TableRow[], fail: Fail): void {
   if (first === undefined || !isAlone(first) || others.every(isAlone)) return
   const problem = `"${first.cells[0]}" is the only cell in the first row; expected a name for each column there`
-  throw fail(first.line, `${problem}: remove the lines above the header`)
+  throw fail(first.line, `${problem}: add the names, or remove this line`)
 }
 
 function isAlone({ cells: [first, ...others] }: TableRow): boolean {

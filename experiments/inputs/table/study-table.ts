@@ -40,7 +40,20 @@ export function studyRows(text: string, fail: Fail): TableRow[] {
 function separatedRows(text: string, fail: Fail): TableRow[] {
   const spaced = betweenSpaces(text, fail)
   const briefly: Fail = (line, problem) => fail(line, problem.replace(/[^"]{200,}/g, excerpt))
-  return withoutIndex(tableRows(spaced ?? text, briefly, { comments: true, spaces: spaced !== undefined }))
+  const rows = tableRows(spaced ?? text, briefly, { comments: true, spaces: spaced !== undefined })
+  return withoutIndex(belowTitle(rows))
+}
+
+/**
+ * In a table of one column, the title and the header have one cell each. The header is the last text above the values.
+ * A first line that has one word or a unit stays the header, so that a text among the values is not taken for it.
+ */
+function belowTitle(rows: TableRow[]): TableRow[] {
+  const start = rows.slice(0, 10)
+  const header = start.findIndex(({ cells }) => isValue(cells[0]!)) - 1
+  if (header < 1 || start.some(({ cells }) => cells.length > 1)) return rows
+  const isTitle = start[0]!.cells[0]!.includes(' ') && !start.slice(0, header).some(({ cells }) => saysUnit(cells[0]!))
+  return isTitle ? rows.slice(header) : rows
 }
 
 /** Whether a cell is a number, with a unit or without, a date or a time: no name of a column. */

@@ -16,7 +16,7 @@ const mostColumns = 500
  */
 export function resultRows(path: string, text: string): TableRow[] {
   const fail = (line: number, problem: string): Error => new MeasurementError(`${path}:${line}`, problem)
-  const [first, ...others] = studyRows(withoutTitle(withoutMarkdown(text.replace(/\r\n?/g, '\n'))), fail)
+  const [first, ...others] = studyRows(withoutMarkdown(text.replace(/\r\n?/g, '\n')), fail)
   if (first === undefined) return []
   if (first.cells.length > mostColumns)
     throw fail(first.line, `this row has ${first.cells.length} cells; expected at most ${mostColumns} columns`)
@@ -46,15 +46,6 @@ function withoutMarkdown(text: string): string {
       .replace(/^\||\|$|\*\*|`/g, '')
       .replaceAll('|', '\t')
   return bare.replace(/^.+$/gm, (line) => (line.includes('|') && !rule.test(line) ? cellsIn(line) : ''))
-}
-
-/** Empties the first lines while they have a single cell, where a line with several follows. */
-function withoutTitle(text: string): string {
-  const lines = text.split('\n', 10)
-  const header = lines.findIndex((line) => /[,;\t] *[^\s,;]/.test(line.replace(/"[^"]*"/g, 'x')))
-  return header <= 0 || /^sep=/i.test(text)
-    ? text
-    : '\n'.repeat(header) + text.slice(lines.slice(0, header).join('\n').length + 1)
 }
 
 /** The columns of a table. */
