@@ -344,7 +344,7 @@ describe('a browser', () => {
   const model = /^models\/\w[^/]*\/[^/]+\/model\.ts$/
   /** Packages that run in browsers; package.json says which build of those with a # they get. */
   const packages =
-    /^(?:#csv-parse|#csv-stringify|@noble\/hashes|@stdlib|fflate|heap-js|saxes|seedrandom|vega|vega-lite|yaml|zod)(?:\/|$)/
+    /^(?:#csv-parse|#csv-stringify|@exodus\/bytes|@noble\/hashes|@stdlib|fflate|heap-js|saxes|seedrandom|vega|vega-lite|yaml|zod)(?:\/|$)/
 
   const entries = production.filter(({ path }) => room.test(path) || pages.includes(path) || model.test(path))
 

@@ -10,15 +10,15 @@ describe('the text of a file', () => {
     ['UTF-8', Buffer.from(text)],
     ['UTF-8 with a mark', Buffer.from(`\uFEFF${text}`)],
     ['UTF-16', utf16('\uFEFF')],
-    ['UTF-16 without a mark', utf16('')],
     ['UTF-16, high bytes first', utf16('\uFEFF').swap16()],
-    ['the same without a mark', utf16('').swap16()],
   ])('is read from %s', (_, bytes) => expect(textOfFile(bytes, fail)).toBe(text))
 
-  it('is read in the encoding that XML declares', () => {
-    const xml = '<?xml version="1.0" encoding="ISO-8859-1"?><node id="Köln"/>'
-    expect(textOfFile(Buffer.from(xml, 'latin1'), fail)).toBe(xml)
-  })
+  it.each([
+    ['UTF-16 without a mark', Buffer.from('a,b\n1,2\n', 'utf16le')],
+    ['the same, high bytes first', utf16('').swap16()],
+    ['UTF-32', Uint8Array.of(0xff, 0xfe, 0, 0, 0x61, 0, 0, 0)],
+    ['XML in Latin-1', Buffer.from('<?xml version="1.0" encoding="ISO-8859-1"?><node id="Köln"/>', 'latin1')],
+  ])('is refused as %s', (_, bytes) => expect(() => textOfFile(bytes, fail)).toThrow('save the file as UTF-8'))
 
   it('is refused in an encoding that nobody declares, by line and word', () => {
     const bytes = Buffer.from('from,to\r\nBonn,Köln\r\n', 'latin1')

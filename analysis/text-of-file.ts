@@ -1,34 +1,32 @@
+/**
+ * Decodes the files of users as the WHATWG standard does: as UTF-8, or as UTF-16 after a byte-order mark. Other encodings
+ * cannot be told apart, so they are refused rather than guessed.
+ */
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
+
 /** Makes the error for a problem on a line of a file, counted from 1. */
 export type Fail = (line: number, problem: string) => Error
 
-/** Byte-order marks, and what a text without one looks like whose first character is a Latin one. */
-const utf16: readonly [encoding: string, begins: (bytes: Uint8Array) => boolean][] = [
-  ['utf-16le', ([a, b]) => (a === 0xff && b === 0xfe) || (a !== 0 && b === 0)],
-  ['utf-16be', ([a, b]) => (a === 0xfe && b === 0xff) || (a === 0 && b !== 0)],
-]
+const decoderOf = (start: Uint8Array, fatal = false): InstanceType<typeof TextDecoder> =>
+  new TextDecoder(getBOMEncoding(start) ?? 'utf-8', { fatal })
 
-/** The kind of UTF-16 that the first bytes of a text show; undefined for other encodings. */
-export function utf16Of(bytes: Uint8Array): string | undefined {
-  return utf16.find(([, begins]) => bytes.length > 1 && begins(bytes))?.[0]
+/** The text of a log, in chunks. Servers log the bytes that clients send, so invalid bytes are replaced, not refused. */
+export function* decodedChunks(chunks: Iterable<Uint8Array>): Iterable<string> {
+  let decoder: InstanceType<typeof TextDecoder> | undefined
+  for (const bytes of chunks) yield (decoder ??= decoderOf(bytes)).decode(bytes, { stream: true })
 }
 
-/** The encoding that XML declares. */
-const declaration = /^<\?xml[^>]*\sencoding\s*=\s*["']([\w.:-]+)["']/
-
-/**
- * The text of a file of a user's, from its bytes: UTF-8 or UTF-16, with or without a mark, or XML in the encoding that it
- * declares. Other encodings cannot be told from each other, so they are refused rather than guessed.
- */
+/** The text of a whole file. */
 export function textOfFile(bytes: Uint8Array, fail: Fail): string {
-  const encoding = utf16Of(bytes)
-  if (encoding !== undefined) return new TextDecoder(encoding).decode(bytes)
-  const text = decoded(bytes, 'utf-8')
-  if (text !== undefined) return text
-  const lossy = new TextDecoder().decode(bytes)
-  const declared = declaration.exec(lossy)?.[1]
-  const asDeclared = declared === undefined ? undefined : decoded(bytes, declared)
-  if (asDeclared !== undefined) return asDeclared
-  throw lostCharacter(lossy, fail, notUtf8)
+  let text: string
+  try {
+    text = decoderOf(bytes, true).decode(bytes)
+  } catch {
+    throw unreadable(decoderOf(bytes).decode(bytes), fail)
+  }
+  // UTF-16 without a mark is valid UTF-8, with zero bytes between its letters.
+  if (text.includes('\0')) throw unreadable(text, fail)
+  return text
 }
 
 /**
@@ -37,22 +35,16 @@ export function textOfFile(bytes: Uint8Array, fail: Fail): string {
  */
 export function wholeText(content: string | Uint8Array, fail: Fail): string {
   const text = typeof content === 'string' ? content : textOfFile(content, fail)
-  if (!text.includes('\ufffd')) return text
-  throw lostCharacter(text, fail, `${notUtf8}, or pass its raw bytes`)
+  if (text.includes('\ufffd')) throw unreadable(text, fail, ', or pass its raw bytes')
+  return text
 }
 
-const notUtf8 = 'is not UTF-8: save the file as UTF-8 (in a spreadsheet, as "CSV UTF-8")'
+/** What to do about a file that is no text. */
+export const saveAsText = 'save the file as UTF-8 text or, if it is an archive, end its name with .gz or .zip'
 
-function decoded(bytes: Uint8Array, encoding: string): string | undefined {
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes)
-  } catch {
-    return undefined
-  }
-}
-
-function lostCharacter(text: string, fail: Fail, problem: string): Error {
-  const before = text.slice(0, text.indexOf('\ufffd')).split(/\r\n?|\n/)
-  const word = /[^\s,;"<>]{0,39}\ufffd[^\s,;"<>]*/.exec(text)![0]
-  return fail(before.length, `"${word.slice(0, 40)}" ${problem}`)
+function unreadable(text: string, fail: Fail, otherwise = ''): Error {
+  if (text.includes('\0')) return fail(1, `this is not UTF-8: ${saveAsText}`)
+  const line = text.slice(0, text.indexOf('\ufffd')).split(/\r\n?|\n/).length
+  const word = /[^\s,;"<>]{0,39}\ufffd[^\s,;"<>]*/.exec(text)![0].slice(0, 40)
+  return fail(line, `"${word}" is not UTF-8: save the file as UTF-8 (in a spreadsheet, as "CSV UTF-8")${otherwise}`)
 }

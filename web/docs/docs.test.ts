@@ -76,16 +76,6 @@ describe('the documentation in the explorer', () => {
     expect(new Set(pages.map(({ file }) => file)).size).toBe(pageNames.length)
   })
 
-  it.for([
-    ['charts', 'docs/studies/charts.md'],
-    ['studies', 'docs/studies/studies.md'],
-    ['network', 'docs/systems/network.md'],
-    ['protocols', 'docs/engine/protocols.md'],
-    ['README', 'README.md'],
-  ])('still opens the address %s of version 1.2', async ([name, file]) => {
-    expect((await loadPage(name!))?.file).toBe(file)
-  })
-
   it('leaves no markup as text', () => {
     const left = pages.flatMap(({ name, spans }) =>
       spans

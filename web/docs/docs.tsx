@@ -1,7 +1,7 @@
 /**
  * The project's Markdown documentation, shown inside the explorer.
  * `open-docs.tsx` loads this file on demand. `pages.ts` fetches a page and maps its links to addresses of the explorer.
- * `markdown.ts` parses the subset of Markdown that the docs use: no block quotes and no HTML.
+ * `markdown.ts` turns the tokens of `marked` into the blocks that the docs use: no block quotes and no HTML.
  * The table of contents is the first table of docs/README.md: a topic and its links in each row.
  * @module
  */

@@ -1,3 +1,5 @@
+import { Lexer, type MarkedToken, type Token } from 'marked'
+
 /** A block of the Markdown that the documentation is written in: no quotations or HTML. */
 export type Block =
   | { readonly kind: 'heading'; readonly level: number; readonly text: string; readonly id: string }
@@ -9,21 +11,6 @@ export type Span =
   | { readonly kind: 'text' | 'code' | 'strong' | 'em'; readonly text: string }
   | { readonly kind: 'link' | 'image'; readonly text: string; readonly to: string }
 
-const marker = /^(?:[-*]|(\d+)\.) /
-const block = new RegExp(
-  [
-    /(?<fence>`{3,})(?<language>\w*).*\n(?<code>[^]*?)\n\k<fence>$/,
-    /<!--[^]*?-->/,
-    /(?<marks>#{1,6}) (?<heading>.*)/,
-    /(?<table>(?:\|.*\n?)+)/,
-    /(?<list>(?:[-*]|\d+\.) .*(?:\n(?:[-*] |\d+\. |\n? +\S).*)*)/,
-    /(?<paragraph>.+(?:\n(?!```|<!--|#{1,6} |[-*] |1\. ).+)*)/,
-  ]
-    .map(({ source }) => `^${source}`)
-    .join('|'),
-  'gm',
-)
-
 /** The anchor of a heading, as GitHub makes it. */
 const anchorOf = (heading: string): string =>
   heading
@@ -31,50 +18,37 @@ const anchorOf = (heading: string): string =>
     .replaceAll(/[^\p{L}\d _-]/gu, '')
     .replaceAll(' ', '-')
 
-const cellsOf = (row: string): string[] =>
-  row
-    .split(/(?<!\\)\|/)
-    .slice(1, -1)
-    .map((cell) => cell.trim().replaceAll('\\|', '|'))
+export const blocksOf = (markdown: string): Block[] => blocksIn(Lexer.lex(markdown))
 
-export function blocksOf(markdown: string): Block[] {
-  return [...markdown.replaceAll('\r', '').matchAll(block)].flatMap(({ groups }): Block | [] => {
-    const { code, language, marks, heading, table, list, paragraph } = groups!
-    if (code !== undefined) return { kind: 'code', text: code, language: language! }
-    if (heading !== undefined) return { kind: 'heading', level: marks!.length, text: heading, id: anchorOf(heading) }
-    if (table !== undefined) return { kind: 'table', rows: table.trim().split('\n').toSpliced(1, 1).map(cellsOf) }
-    if (list === undefined) return paragraph === undefined ? [] : { kind: 'paragraph', text: paragraph }
-    const number = marker.exec(list)![1]
-    const items = list.split(/\n(?=\S)/).map((item) => blocksOf(item.replace(marker, '').replaceAll(/^ {2,3}/gm, '')))
-    return { kind: 'list', start: number === undefined ? undefined : Number(number), items }
+function blocksIn(tokens: readonly Token[]): Block[] {
+  return (tokens as MarkedToken[]).flatMap((token): Block | [] => {
+    switch (token.type) {
+      case 'heading':
+        return { kind: 'heading', level: token.depth, text: token.text, id: anchorOf(token.text) }
+      case 'code':
+        return { kind: 'code', text: token.text, language: token.lang?.split(' ')[0] ?? '' }
+      case 'table':
+        return { kind: 'table', rows: [token.header, ...token.rows].map((row) => row.map(({ text }) => text)) }
+      case 'list':
+        return {
+          kind: 'list',
+          start: token.start || undefined,
+          items: token.items.map((item) => blocksIn(item.tokens)),
+        }
+      default:
+        return 'text' in token && token.type !== 'html' ? { kind: 'paragraph', text: token.text } : []
+    }
   })
 }
 
-const span = new RegExp(
-  [
-    /\\(?<escaped>[^\w\s])/,
-    /(?<ticks>`+)(?<code>[^]+?)\k<ticks>/,
-    /(?<bang>!?)\[(?<label>(?:`[^`]*`|[^\]`])+)\]\((?<to>(?:\([^)\s]*\)|[^)\s])+)\)/,
-    /<!--[^]*?-->/,
-    /<(?<address>https?:[^>\s]+)>/,
-    /\*\*(?<strong>[^]+?)\*\*/,
-    /(?<![\w*])(?<mark>[*_])(?<em>[^\s*_][^]*?)\k<mark>(?!\w)/,
-    /(?<text>[^][^\\`![<*_]*)/,
-  ]
-    .map(({ source }) => source)
-    .join('|'),
-  'g',
-)
-
 /** The spans of a text; those of emphasis and links may hold further ones. */
 export function spansOf(markdown: string): Span[] {
-  return [...markdown.matchAll(span)].map(({ groups }): Span => {
-    const { escaped, code, bang, label, to, address, strong, em, text } = groups!
-    if (code !== undefined) return { kind: 'code', text: code }
-    if (to !== undefined) return { kind: bang === '' ? 'link' : 'image', text: label!, to }
-    if (address !== undefined) return { kind: 'link', text: address, to: address }
-    if (strong !== undefined) return { kind: 'strong', text: strong }
-    return em === undefined ? { kind: 'text', text: escaped ?? text ?? '' } : { kind: 'em', text: em }
+  // Without GitHub's extensions, the text of a link to an address is not a link again.
+  return (Lexer.lexInline(markdown, { gfm: false }) as MarkedToken[]).map((token): Span => {
+    if (token.type === 'link' || token.type === 'image') return { kind: token.type, text: token.text, to: token.href }
+    if (token.type === 'strong' || token.type === 'em') return { kind: token.type, text: token.text }
+    if (token.type === 'codespan') return { kind: 'code', text: token.text }
+    return { kind: 'text', text: token.type === 'escape' ? token.text : token.raw.replace(/^<!--[^]*/, '') }
   })
 }
 

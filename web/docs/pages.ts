@@ -37,15 +37,11 @@ const resolved = (file: string, to: string): string => new URL(to, `file:///${fi
 /** `studies/charts` for docs/studies/charts.md, `engine/README` for engine/README.md, and `index` for docs/README.md. */
 const nameOf = (file: string): string => file.replace(/^docs\/README/, 'index').replaceAll(/^docs\/|\.md$/g, '')
 
-const all = Object.entries(texts).map(([key, load]) => ({ name: nameOf(fromRoot(key)), file: fromRoot(key), load }))
+const pages = new Map(
+  Object.entries(texts).map(([key, load]) => [nameOf(fromRoot(key)), { file: fromRoot(key), load }]),
+)
 
-/** A reference page also opens without its folder, as in links of version 1.2. A full name takes precedence. */
-const pages = new Map([
-  ...all.map((page) => [page.name.replace(/^(?:studies|systems|code|engine)\/(?!README)/, ''), page] as const),
-  ...all.map((page) => [page.name, page] as const),
-])
-
-export const pageNames: readonly string[] = all.map(({ name }) => name)
+export const pageNames: readonly string[] = [...pages.keys()]
 
 /** A page of the documentation. */
 export interface Page {
@@ -55,13 +51,10 @@ export interface Page {
   readonly text: string
 }
 
-/** The steps of the guide had other numbers in version 1.2. */
-const unnumbered = (name: string): string => name.replace(/^guide\/\d-/, 'guide/')
-
 /** @returns undefined if there is none of this name */
 export async function loadPage(name: string): Promise<Page | undefined> {
-  const page = pages.get(name) ?? all.find((one) => unnumbered(one.name) === unnumbered(name))
-  return page && { name: page.name, file: page.file, text: await page.load() }
+  const page = pages.get(name)
+  return page && { name, file: page.file, text: await page.load() }
 }
 
 /**

@@ -1,3 +1,4 @@
+import { textOfFile } from '../../analysis/text-of-file.ts'
 import { linkTo, readLink } from '../../experiments/study/study-link.ts'
 import { ownParts } from '../../experiments/study/study.ts'
 import { linkWithoutCode } from '../../experiments/study/text/shared-text.ts'
@@ -13,7 +14,8 @@ const largest = 1_000_000
  */
 export async function addressOfFile(file: File): Promise<string> {
   if (file.size > largest) throw new Error(`${file.name} is too large for a study file: expected at most 1 MB.`)
-  const text = await file.text()
+  const fail = (line: number, problem: string): Error => new Error(`${file.name}, line ${line}: ${problem}.`)
+  const text = textOfFile(new Uint8Array(await file.arrayBuffer()), fail)
   const study = await studyOfText(file.name, text).catch((error: Error) => error)
   // The editor cannot draw services.
   if ('model' in study && hasServiceKeys(study.model)) return linkWithoutCode(text)

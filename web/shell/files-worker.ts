@@ -1,6 +1,6 @@
 // The web worker that opens a user's files: one study, or traces, which it imports. It answers once, with `Opened`.
 
-import { utf16Of } from '../../analysis/text-of-file.ts'
+import { decodedChunks } from '../../analysis/text-of-file.ts'
 import { expectedTraces, readSpans, traceFormat } from '../../experiments/inputs/measurements/traces/read-spans.ts'
 import { type ImportResult, importTraces } from '../../experiments/questions/import/import.ts'
 import { linkTo } from '../../experiments/study/study-link.ts'
@@ -12,27 +12,21 @@ export type Opened = { readonly address: string; readonly imported?: ImportResul
 /** The limit for all files together, unpacked: their text is held in memory. */
 const mostBytes = 200e6
 
-async function unpacked(file: File): Promise<ReadableStreamDefaultReader<Uint8Array>> {
-  const [a, b] = new Uint8Array(await file.slice(0, 2).arrayBuffer())
-  const isGzip = a === 0x1f && b === 0x8b
-  return (isGzip ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream()).getReader()
-}
-
 async function textsOf(files: readonly File[]) {
   const texts = []
-  let bytes = 0
+  let size = 0
   for (const file of files.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
     const fail = () => Promise.reject(new Error(`${file.name} cannot be read. Copy it again, or unpack it first.`))
-    const reader = await unpacked(file).catch(fail)
-    const chunks: string[] = []
-    for (let chunk, decoder; (chunk = (await reader.read().catch(fail)).value);) {
-      bytes += chunk.length
-      if (bytes > mostBytes)
+    const stream = file.stream()
+    const reader = (/\.gz$/i.test(file.name) ? stream.pipeThrough(new DecompressionStream('gzip')) : stream).getReader()
+    const bytes: Uint8Array<ArrayBuffer>[] = []
+    for (let chunk; (chunk = (await reader.read().catch(fail)).value);) {
+      size += chunk.length
+      if (size > mostBytes)
         throw new Error(`Too large: the page reads ${mostBytes / 1e6} MB in all, unpacked. Use meanwhile import.`)
-      decoder ??= new TextDecoder(utf16Of(chunk))
-      chunks.push(decoder.decode(chunk, { stream: true }))
+      bytes.push(chunk)
     }
-    texts.push({ path: file.name, text: { chunks: () => chunks } })
+    texts.push({ path: file.name, bytes, text: { chunks: () => decodedChunks(bytes) } })
   }
   return texts
 }
@@ -42,7 +36,7 @@ async function open(files: readonly File[]): Promise<Opened> {
   const traces = texts.filter(({ text }) => traceFormat(text) !== undefined)
   const other = texts.find((one) => !traces.includes(one))
   if (texts.length === 1 && other)
-    return addressOfFile(new File(other.text.chunks(), other.path)).then(
+    return addressOfFile(new File(other.bytes, other.path)).then(
       (address) => ({ address }),
       ({ message }: Error) => ({ problem: `${message} It has no traces either: ${expectedTraces}.` }),
     )

@@ -27,7 +27,7 @@ it('imports a folder of traces as the command does, and sends nothing', async ({
   writeFileSync(join(folder, 'traces', 'spans.gz'), gzipSync(readFileSync(join(folder, 'spans.jsonl'))))
   commandIn(folder, 'import', 'traces', '--out', 'expected.yaml', '--no-chart')
   writeFileSync(join(folder, 'traces', 'notes.txt'), 'hello')
-  await page.goto(`${address}#docs/traces`)
+  await page.goto(`${address}#docs/systems/traces`)
   expect(await page.locator('.docs [aria-current=page]').textContent()).toBe('importing traces')
   const asked: string[] = []
   page.on('request', (request) => asked.push(`${request.method()} ${request.url().replace(address, '')}`))
@@ -52,12 +52,13 @@ it('keeps the drawing when a file is refused, and opens a study again', async ({
   await page.getByRole('button', { name: 'Open a study or traces' }).press('Enter')
   await (await chooser).setFiles(file)
   await text.fill(study.replace('Ours', 'Changed'))
-  for (const [content, message] of [
-    [Buffer.from([137, 80, 78, 71, 0]), 'file is not a study file'],
-    [gzipSync(study).subarray(0, 40), 'file cannot be read'],
-    [gzipSync(Buffer.alloc(200e6 + 1), { level: 1 }), 'the page reads 200 MB'],
+  for (const [name, content, message] of [
+    ['file', 'hello', 'file is not a study file'],
+    ['file', Buffer.from([137, 80, 78, 71, 0]), 'save the file as UTF-8'],
+    ['file.gz', gzipSync(study).subarray(0, 40), 'file.gz cannot be read'],
+    ['file.gz', gzipSync(Buffer.alloc(200e6 + 1), { level: 1 }), 'the page reads 200 MB'],
   ] as const) {
-    await drop(page, file, content)
+    await drop(page, join(folder, name), content)
     await page.getByText(message).waitFor()
     expect(await page.getByRole('alert').count()).toBe(1)
     expect(await text.inputValue()).toBe(study.replace('Ours', 'Changed'))

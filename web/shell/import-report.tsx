@@ -32,7 +32,7 @@ export function ImportReport(result: ImportResult) {
       </p>
       <p>
         <b>{capacityTexts(unmeasured).join(' ')}</b> {unseenLimits} Options such as --cpu need{' '}
-        <a href="#docs/traces">meanwhile import</a>.
+        <a href="#docs/systems/traces">meanwhile import</a>.
       </p>
       <details>
         <summary>Errors of each endpoint, against the traces that were set aside</summary>

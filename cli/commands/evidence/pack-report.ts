@@ -101,7 +101,7 @@ async function packFolder(
     )
   // The pack then holds this copy of Meanwhile, whole.
   if (around.program === undefined) buildMissingExplorer()
-  const program = around.program ?? ownPackage()
+  const program = around.program ?? (await ownPackage())
   const allocation = allocationOf(results, sources)
   const hidden = [...new Set(manifestsOf(results).flatMap(([, one]) => hiddenOfRuns(one)))]
   const credentials = namesInEnvironment(hidden.filter((one) => !isPublic(one)))

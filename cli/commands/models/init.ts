@@ -90,7 +90,7 @@ async function copyOfMeanwhile(): Promise<Copy> {
   if (isBundleOutdated())
     warn('The project gets Meanwhile as it was last built, without the models that have changed since.')
   buildMissingExplorer()
-  const { name, bytes } = ownPackage()
+  const { name, bytes } = await ownPackage()
   return { path: `vendor/${name}`, bytes }
 }
 

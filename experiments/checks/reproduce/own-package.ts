@@ -16,7 +16,7 @@ export const isBundleOutdated = (): boolean => compiledRoot === buildRoot
  * This copy of Meanwhile as a tarball for `npm install`. It goes into a pack (an archive for reproducing a study) and
  * into a new project, so that other machines need no other source.
  */
-export function ownPackage(): { readonly name: string; readonly bytes: Uint8Array } {
+export async function ownPackage(): Promise<{ readonly name: string; readonly bytes: Uint8Array }> {
   const { version, files, bin } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as Package
   const isIn = filterOf(['package.json', ...files])
   const roots = new Set(
@@ -28,7 +28,7 @@ export function ownPackage(): { readonly name: string; readonly bytes: Uint8Arra
     return isIn(path) ? [[`package/${path}`, new Uint8Array(readFileSync(file))] as const] : []
   })
   const programs = new Set(Object.values(bin).map((path) => `package/${path}`))
-  return { name: `meanwhile-${version}.tgz`, bytes: tarGzip(new Map(content), (path) => programs.has(path)) }
+  return { name: `meanwhile-${version}.tgz`, bytes: await tarGzip(new Map(content), (path) => programs.has(path)) }
 }
 
 /** Which paths the patterns of `files` in a package.json name; those behind `!` they leave out. */

@@ -1,13 +1,14 @@
 /**
- * Reads whole data files from disk: unpacks gzip and zip, and rejects what would not fit in memory. Error messages
- * begin with "it", because the caller puts the name of the file before them.
+ * Reads data files from disk: unpacks .gz and .zip, and rejects what would not fit in memory. Error messages begin with
+ * "it", because the caller puts the name of the file before them.
  * @module
  */
-import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { getHeapStatistics } from 'node:v8'
+import { Gunzip, unzipSync } from 'fflate'
+import { chunksOf } from '../../../../analysis/own-files.ts'
 import { noteInput } from '../../../../analysis/write-guard.ts'
-import { unzipSync } from 'fflate'
 
 /** Most bytes of a file, and of all files in an archive, when unpacked. A text in Node holds little more. */
 const mostBytes = 500_000_000
@@ -19,54 +20,64 @@ export interface Unpacked {
   readonly bytes: Buffer
 }
 
-/** Formats that are not read, by their first bytes in Latin-1. */
-const unsupportedFormats: readonly (readonly [signature: string, offset: number, name: string])[] = [
-  ['BZh91AY', 0, 'bzip2'],
-  ['\xfd7zXZ', 0, 'xz'],
-  ['\x28\xb5\x2f\xfd', 0, 'zstd'],
-  ['7z\xbc\xaf', 0, '7-Zip'],
-  ['ustar', 257, 'tar'],
-]
-
-/** Whether the bytes at an offset are the signature (magic number) of a format, given in Latin-1. */
-export const hasSignature = (bytes: Buffer, signature: string, offset = 0): boolean =>
-  bytes.toString('latin1', offset, offset + signature.length) === signature
-
-function isPacked(start: Buffer): boolean {
-  return hasSignature(start, '\x1f\x8b') || hasSignature(start, 'PK\x03\x04')
-}
+const isGzip = (name: string): boolean => /\.gz$/i.test(name)
+export const isZip = (name: string): boolean => /\.zip$/i.test(name)
 
 const tooLarge = (what: string): Error =>
   new Error(`it ${what}; expected at most ${mostBytes / 1e6} MB. Only a log, plain or as gzip, may be larger`)
 
 /**
- * The content of gzip, the files in a zip, or else the bytes themselves.
+ * The content of a file with this name, in chunks.
  * @throws Error that says what is wrong with "it"
  */
-function unpacked(bytes: Buffer): Unpacked[] {
-  const files = hasSignature(bytes, 'PK\x03\x04') ? unzipped(bytes) : [{ member: '', bytes }]
-  return files.map(({ member, bytes: packed }) => {
-    const content = hasSignature(packed, '\x1f\x8b') ? gunzipped(packed) : packed
-    checkPacking(content)
-    return { member, bytes: content }
+export function contentOf(name: string, chunks: Iterable<Uint8Array>): Iterable<Uint8Array> {
+  if (/\.(?:xls[xmb]|ods|numbers)$/i.test(name)) throw new Error('it is a workbook; save the sheet as CSV')
+  const [other] = /\.(?:bz2|xz|zst|7z|tar|tgz|tar\.gz)$/i.exec(name) ?? []
+  if (other !== undefined) throw new Error(`it is packed as ${other}; unpack it, or use .gz or .zip`)
+  return isGzip(name) ? gunzipped(chunks) : chunks
+}
+
+export const chunkBytes = 65_536
+
+export function* slices(bytes: Uint8Array): Iterable<Uint8Array> {
+  for (let from = 0; from < bytes.length; from += chunkBytes) yield bytes.subarray(from, from + chunkBytes)
+}
+
+/** Node's zlib has no synchronous stream. fflate ignores the checksum, and so would misread a damaged file. */
+function* gunzipped(chunks: Iterable<Uint8Array>): Iterable<Uint8Array> {
+  const { crc32 } = createRequire(import.meta.url)('node:zlib') as typeof import('node:zlib')
+  const damaged = 'it is not gzip, or is damaged or cut short; copy it again, or unpack it with zcat'
+  const ready: Uint8Array[] = []
+  let sum = 0
+  let trailer = Buffer.alloc(8)
+  const gunzip = new Gunzip((bytes) => {
+    if (bytes.length === 0) return
+    ready.push(bytes)
+    sum = crc32(bytes, sum)
   })
-}
-
-/** @throws Error for the first bytes of an archive that is not read */
-export function checkPacking(start: Buffer): void {
-  const format = unsupportedFormats.find(([signature, offset]) => hasSignature(start, signature, offset))
-  if (format !== undefined) throw new Error(`it is packed with ${format[2]}; unpack it, or use gzip or zip`)
-}
-
-function gunzipped(bytes: Buffer): Buffer {
-  const { constants, gunzipSync } = createRequire(import.meta.url)('node:zlib') as typeof import('node:zlib')
-  try {
-    // A load tester that is stopped leaves its output without an end.
-    return gunzipSync(bytes, { maxOutputLength: mostBytes, finishFlush: constants.Z_SYNC_FLUSH, chunkSize: 1 << 20 })
-  } catch (error) {
-    if (error instanceof RangeError) throw tooLarge('is too large when unpacked')
-    throw new Error(`it is damaged gzip (${(error as Error).message}); copy it again`, { cause: error })
+  gunzip.onmember = () => void (sum = 0)
+  for (const chunk of chunks) {
+    trailer = Buffer.concat([trailer, chunk.subarray(-8)]).subarray(-8)
+    try {
+      gunzip.push(new Uint8Array(chunk))
+    } catch (cause) {
+      throw new Error(damaged, { cause })
+    }
+    for (const bytes of ready.splice(0)) yield* slices(bytes)
   }
+  if (trailer.readUInt32LE(0) !== sum) throw new Error(damaged)
+}
+
+function wholeContent(name: string, bytes: Buffer): Buffer {
+  const content = contentOf(name, slices(bytes))
+  if (!isGzip(name)) return bytes
+  const chunks: Uint8Array[] = []
+  let size = 0
+  for (const chunk of content) {
+    if ((size += chunk.length) > mostBytes) throw tooLarge('is too large when unpacked')
+    chunks.push(chunk)
+  }
+  return Buffer.concat(chunks)
 }
 
 function unzipped(bytes: Buffer): Unpacked[] {
@@ -79,14 +90,12 @@ function unzipped(bytes: Buffer): Unpacked[] {
         !/\/$|(?:^|\/)(?:\.|__MACOSX)/.test(name) && (size += originalSize) <= mostBytes,
     })
   } catch (error) {
-    throw new Error(`it is a damaged zip (${(error as Error).message}); copy it again`, { cause: error })
+    throw new Error(`it is not a zip, or is damaged (${(error as Error).message}); copy it again`, { cause: error })
   }
   if (size > mostBytes) throw tooLarge('is too large when unpacked')
-  if ('[Content_Types].xml' in files || 'content.xml' in files)
-    throw new Error('it is a workbook; save the sheet as CSV')
   return Object.entries(files).map(([member, { buffer, byteOffset, length }]) => ({
     member,
-    bytes: Buffer.from(buffer, byteOffset, length),
+    bytes: wholeContent(member, Buffer.from(buffer, byteOffset, length)),
   }))
 }
 
@@ -97,12 +106,11 @@ function unzipped(bytes: Buffer): Unpacked[] {
 export function dataFiles(file: string): Unpacked[] {
   noteInput(file)
   const { size } = statSync(file)
-  // A pipe has no size, and can be read only once.
-  const start = size > 0 ? firstBytes(file) : Buffer.alloc(0)
-  const problem = isPacked(start) ? undefined : roomProblem(file)
+  const problem = isGzip(file) || isZip(file) ? undefined : roomProblem(file)
   if (problem !== undefined) throw new Error(`it ${problem}`)
   if (size > mostBytes) throw tooLarge(`has ${Math.floor(size / 1e6)} MB`)
-  return unpacked(readFileSync(file))
+  const bytes = readFileSync(file)
+  return isZip(file) ? unzipped(bytes) : [{ member: '', bytes: wholeContent(file, bytes) }]
 }
 
 /**
@@ -145,7 +153,9 @@ const bytesPerCell = 125
 export function roomProblem(file: string, room = getHeapStatistics().heap_size_limit): string | undefined {
   // A missing file is reported by its reader.
   const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0
-  const problem = size <= small ? undefined : tableProblem(size, firstBytes(file), room)
+  if (size <= small) return undefined
+  const [start] = chunksOf(file)
+  const problem = tableProblem(size, start!, room)
   return problem && `${problem}: head -n 1000000 "${file}" > part.csv`
 }
 
@@ -159,14 +169,4 @@ function tableProblem(size: number, beginning: Buffer, room = getHeapStatistics(
   if (size <= most) return undefined
   const mega = (bytes: number): string => `${Math.floor(bytes / 1e6)} MB`
   return `has ${mega(size)}; expected at most ${mega(most)} of such rows. A sample of a million rows is enough`
-}
-
-export function firstBytes(path: string): Buffer {
-  const bytes = Buffer.alloc(65_536)
-  const file = openSync(path, 'r')
-  try {
-    return bytes.subarray(0, readSync(file, bytes))
-  } finally {
-    closeSync(file)
-  }
 }

@@ -67,13 +67,22 @@ describe('files of measurements', () => {
     expect(loadMeasurements(['long.gz'], folder).requests).toEqual(readMeasurements('long', text).requests)
   })
 
-  it('are read as far as gzip goes, and refused where it is damaged', () => {
-    const packed = gzipSync(log(0, 60))
-    const stored = gzipSync(log(0, 60), { level: 0 })
-    writeFileSync(join(folder, 'cut.gz'), packed.subarray(0, packed.length / 2))
-    expect(loadMeasurements(['cut.gz'], folder).requests!.arrivals.length).toBeGreaterThan(50)
-    writeFileSync(join(folder, 'damaged.gz'), stored.fill('7', 5000, 5001))
-    expect(() => loadMeasurements(['damaged.gz'], folder)).toThrow('damaged gzip')
+  it.each([
+    ['cut.gz', gzipSync(log(0, 60)).subarray(0, -100), 'damaged or cut short'],
+    ['damaged.gz', gzipSync(log(0, 60), { level: 0 }).fill('7', 5000, 5001), 'damaged or cut short'],
+    ['plain.gz', log(0, 60), 'it is not gzip'],
+    ['packed.log', gzipSync(log(0, 60)), 'end its name with .gz or .zip'],
+    ['logs.tar.gz', gzipSync(log(0, 60)), 'it is packed as .tar.gz; unpack it'],
+    ['unmarked.log', Buffer.from(log(0, 60), 'utf16le'), 'save the file as UTF-8'],
+    ['unmarked.csv', Buffer.from('rate,p99 (ms)\n1,2\n', 'utf16le'), 'save the file as UTF-8'],
+  ])('are refused, not misread: %s', (name, content, advice) => {
+    writeFileSync(join(folder, name), content)
+    expect(() => loadMeasurements([name], folder)).toThrow(advice)
+  })
+
+  it('are found by a pattern in which only * is special', () => {
+    writeFileSync(join(folder, 'web [1] (copy).txt'), files['whole.log'])
+    expect(loadMeasurements(['web [1] (copy).*'], folder).requests).toEqual(whole.requests)
   })
 
   it('are refused when missing, too large a table or a workbook', () => {

@@ -12,9 +12,9 @@ import { loadMeasurements } from './load-measurements.ts'
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-formats-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-function saved(content: string | Buffer, options?: LogOptions): Measurements {
-  writeFileSync(join(folder, 'log'), content)
-  return loadMeasurements(['log'], folder, options)
+function saved(content: string | Buffer, options?: LogOptions, name = 'log'): Measurements {
+  writeFileSync(join(folder, name), content)
+  return loadMeasurements([name], folder, options)
 }
 
 /** Times in ms. */
@@ -134,8 +134,8 @@ describe.each(Object.entries(formats))('a log of %s', (_, format) => {
     const utf16 = Buffer.from(`\ufeff${text}`, 'utf16le')
     const windows = `\ufeff${text.replaceAll('\n', '\r\n')}\r\n\r\n`
     const truncated = '\0'.repeat(100_000) + text
-    for (const content of [windows, utf16, Buffer.from(utf16).swap16(), gzipSync(text), gzipSync(utf16), truncated])
-      expectAll(saved(content, format[1]))
+    for (const content of [windows, utf16, Buffer.from(utf16).swap16(), truncated]) expectAll(saved(content, format[1]))
+    for (const content of [text, utf16]) expectAll(saved(gzipSync(content), format[1], 'log.gz'))
     expectAll(saved(text.slice(0, -15), format[1]), requests.length - 1)
   })
 })

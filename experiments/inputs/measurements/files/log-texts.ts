@@ -1,18 +1,15 @@
 /**
  * Gives the text of a file in chunks, unpacked and decoded, so that a log may be larger than memory. A zip and a pipe
- * are held whole. Servers log the bytes that clients send, so bytes that are no Unicode are replaced, not refused.
+ * are held whole.
  * @module
  */
-import { closeSync, openSync, readSync, statSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { StringDecoder } from 'node:string_decoder'
-import { Gunzip } from 'fflate'
+import { statSync } from 'node:fs'
+import { chunksOf } from '../../../../analysis/own-files.ts'
+import { decodedChunks } from '../../../../analysis/text-of-file.ts'
 import { noteInput } from '../../../../analysis/write-guard.ts'
-import { tellOfFile } from '../../../../models/framework/parameters/data/input-texts.ts'
-import { utf16Of } from '../../../../analysis/text-of-file.ts'
 import { beginningOf, type LogText } from '../logs/lines.ts'
 import { MeasurementError } from '../measured-load.ts'
-import { checkedAsTable, checkPacking, dataFiles, firstBytes, hasSignature, onlyData } from './data-texts.ts'
+import { checkedAsTable, chunkBytes, contentOf, dataFiles, isZip, onlyData, slices } from './data-texts.ts'
 
 /** A file, or a member of an archive. */
 export interface FileText extends LogText {
@@ -25,7 +22,6 @@ export interface FileText extends LogText {
   bytes(): Buffer
 }
 
-const chunkBytes = 65_536
 /** Most zero bytes at the start of a file. */
 const largestHole = 1e9
 
@@ -37,19 +33,22 @@ export function fileTexts(file: string, path: string): FileText[] {
   noteInput(file)
   const { size, mtimeMs } = statSync(file)
   // A pipe has no size, and can be read only once.
-  const start = size > 0 ? firstBytes(file) : undefined
-  if (start === undefined || hasSignature(start, 'PK\x03\x04'))
+  if (size === 0 || isZip(file))
     return dataFiles(file).map(({ member, bytes }) => ({
       member,
-      chunks: () => decoded(slices(bytes)),
+      chunks: () => decodedChunks(slices(bytes)),
       bytes: () => checkedAsTable(bytes),
     }))
-  const content = (): Iterable<Uint8Array> =>
-    afterHole(hasSignature(start, '\x1f\x8b') ? gunzipped(read(file), path) : read(file))
-  const [first = Buffer.alloc(0)] = content()
-  checkPacking(Buffer.from(first))
-  const version = `${file} ${size} ${mtimeMs}`
-  return [{ member: '', version, chunks: () => decoded(content()), bytes: () => onlyData([file]) }]
+  function* chunks(): Iterable<string> {
+    try {
+      yield* decodedChunks(afterHole(contentOf(file, chunksOf(file))))
+    } catch (error) {
+      throw new MeasurementError(path, `cannot be read: ${(error as Error).message}`)
+    }
+  }
+  // A file that cannot be opened fails here, where a search of a folder can skip it.
+  beginningOf({ chunks })
+  return [{ member: '', version: `${file} ${size} ${mtimeMs}`, chunks, bytes: () => onlyData([file]) }]
 }
 
 /** The texts that are not empty, each once: a rotated log may have been copied before it was packed. */
@@ -66,21 +65,6 @@ function lengthOf(text: LogText): number {
   return length
 }
 
-function* slices(bytes: Uint8Array): Iterable<Uint8Array> {
-  for (let from = 0; from < bytes.length; from += chunkBytes) yield bytes.subarray(from, from + chunkBytes)
-}
-
-/** Each chunk overwrites the one before. */
-function* read(file: string): Iterable<Buffer> {
-  const descriptor = openSync(file, 'r')
-  const bytes = Buffer.alloc(chunkBytes)
-  try {
-    for (let size; (size = readSync(descriptor, bytes)) > 0;) yield bytes.subarray(0, size)
-  } finally {
-    closeSync(descriptor)
-  }
-}
-
 /** Skips the chunks of zero bytes that begin a log which was truncated while its server kept writing. */
 function* afterHole(chunks: Iterable<Uint8Array>): Iterable<Uint8Array> {
   const zeros = Buffer.alloc(chunkBytes)
@@ -95,47 +79,4 @@ function* afterHole(chunks: Iterable<Uint8Array>): Iterable<Uint8Array> {
       )
   }
   if (hole > 0 && !hasData) throw new Error('it holds only zero bytes')
-}
-
-/** Node's zlib has no synchronous stream, and fflate does not check the checksum. */
-function* gunzipped(chunks: Iterable<Buffer>, path: string): Iterable<Uint8Array> {
-  const { crc32 } = createRequire(import.meta.url)('node:zlib') as typeof import('node:zlib')
-  const damaged = (cause: string): Error =>
-    new MeasurementError(path, `cannot be read: it is damaged gzip (${cause}); copy it again`)
-  const ready: Uint8Array[] = []
-  let sum = 0
-  let size = 0
-  let end = Buffer.alloc(8)
-  const gunzip = new Gunzip((bytes) => {
-    if (bytes.length === 0) return
-    ready.push(bytes)
-    ;[sum, size] = [crc32(bytes, sum), size + bytes.length]
-  })
-  gunzip.onmember = () => void ([sum, size] = [0, 0])
-  for (const chunk of chunks) {
-    end = Buffer.concat([end, chunk.subarray(-8)]).subarray(-8)
-    try {
-      gunzip.push(Uint8Array.from(chunk))
-    } catch (error) {
-      throw damaged((error as Error).message)
-    }
-    for (const bytes of ready.splice(0)) yield* slices(bytes)
-  }
-  // A load tester that is stopped leaves its output without an end. One with an end has a size near the true one.
-  const hasEnd = Math.abs(end.readUInt32LE(4) - (size % 2 ** 32)) < chunkBytes && end.readUInt32LE(4) > 0
-  if (!hasEnd && size > 0)
-    tellOfFile(`${path} is gzip without an end, so it may be cut short. It is read as far as it goes.`)
-  if (hasEnd && end.readUInt32LE(0) !== sum) throw damaged('incorrect data check')
-}
-
-function* decoded(chunks: Iterable<Uint8Array>): Iterable<string> {
-  let decode: ((bytes: Uint8Array) => string) | undefined
-  for (const bytes of chunks) yield (decode ??= decoderOf(bytes))(bytes)
-}
-
-function decoderOf(start: Uint8Array): (bytes: Uint8Array) => string {
-  const encoding = utf16Of(start)
-  const utf8 = new StringDecoder()
-  const utf16 = new TextDecoder(encoding)
-  return (bytes) => (encoding === undefined ? utf8.write(bytes) : utf16.decode(bytes, { stream: true }))
 }

@@ -1,4 +1,5 @@
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { basename, dirname, join, resolve } from 'node:path'
 
 /**
@@ -8,21 +9,11 @@ import { basename, dirname, join, resolve } from 'node:path'
  */
 export function matchingPaths(path: string, folder: string): string[] {
   if (existsSync(resolve(folder, path))) return [path]
-  const parent = resolve(folder, dirname(path))
-  if (!path.includes('*') || !existsSync(parent) || !statSync(parent).isDirectory()) return []
-  const names = readdirSync(parent).filter((name) => matches(name, basename(path).split('*')))
-  return names.sort().map((name) => join(dirname(path), name))
-}
-
-/** Whether a name consists of some parts, with any characters between them. */
-function matches(name: string, [first, ...others]: readonly string[]): boolean {
-  const last = others.pop()
-  if (last === undefined) return name === first
-  let from = first!.length
-  for (const part of others) {
-    const found = name.indexOf(part, from)
-    if (found < 0) return false
-    from = found + part.length
-  }
-  return name.startsWith(first!) && name.slice(from).endsWith(last)
+  // Loaded here, because few studies have a pattern.
+  const { escapePath, globSync } = createRequire(import.meta.url)('tinyglobby') as typeof import('tinyglobby')
+  const pattern = basename(path).split(/\*+/).map(escapePath).join('*')
+  const options = { cwd: resolve(folder, dirname(path)), dot: true, onlyFiles: false, expandDirectories: false }
+  return globSync(pattern, options)
+    .sort()
+    .map((name) => join(dirname(path), name))
 }

@@ -22,8 +22,11 @@ export function beginningOf(text: LogText): string {
   return start.slice(0, 65_536)
 }
 
-/** A log that is truncated while its server writes on has NUL bytes in place of the old lines. */
-const withoutHoles = (chunk: string): string => chunk.replaceAll('\0', '')
+/**
+ * A log that is truncated while its server writes on has NUL bytes in place of the old lines.
+ * Single ones stay, so that UTF-16 without a byte-order mark is refused.
+ */
+const withoutHoles = (chunk: string): string => (chunk.includes('\0') ? chunk.replaceAll(/^\0+|\0{2,}/g, '') : chunk)
 
 /** Calls `visit` with each record of a text that is not blank, and the line on which it starts. */
 export type Splitter = (text: LogText, visit: (written: string, line: number) => void) => void

@@ -7,6 +7,7 @@
  * one field as a column of data. Time is linear in the length of the text, and memory in the number of requests.
  * @module
  */
+import { saveAsText } from '../../../../analysis/text-of-file.ts'
 import { quotedExcerpt, MeasurementError } from '../measured-load.ts'
 import { commonLog } from './common-log.ts'
 import { jmeterCsv, jmeterXml } from './jmeter.ts'
@@ -211,6 +212,7 @@ export function unknownFormat(path: string, start: string, { pattern }: LogOptio
   const line = quotedExcerpt(firstLines(start.slice(0, startLength))[0] ?? '')
   if (pattern !== undefined)
     return new MeasurementError(path, `no line matches the pattern ${pattern}\nThe file begins with ${line}`)
+  if (/[\0\ufffd]/.test(start.slice(0, 100))) return new MeasurementError(path, `this is not UTF-8: ${saveAsText}`)
   return new MeasurementError(
     path,
     `this is not a format that I know. It begins with ${line}
