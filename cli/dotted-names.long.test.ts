@@ -121,7 +121,7 @@ describe('names with dots', () => {
     ],
     ['lint', ['lint', 'STUDY'], /^0 errors, 0 warnings/m],
     ['sweep --plan', ['sweep', 'STUDY', '--plan', '--out', 'RESULTS'], /^ *4(?:\/s)? +2 +full$/m],
-    ['why', ['why', 'STUDY', '--out', 'RESULTS'], /20 of 20 runs are saved and up to date/],
+    ['why', ['why', 'STUDY', '--results', 'RESULTS'], /20 of 20 runs are saved and up to date/],
     ['check', ['check', 'STUDY', '--results', 'RESULTS'], /^2 of 2 claims pass/m],
     ['contrast', ['contrast', 'RESULTS', '--factor', 'clients.rate'], /^ *2 +full +8 +clients\.meanWait /m],
     ['compare', ['compare', 'RESULTS', 'RESULTS'], /Verdict: IDENTICAL/],
@@ -190,7 +190,7 @@ describe('names with dots', () => {
     expect((await run('merge', file, '--out', at('parts'))).code).toBe(0)
     expect(read('parts/runs.csv')).toBe(read('results/site/runs.csv'))
     const [, row] = read('parts/runs.csv').split('\n')
-    expect((await run('rerun', row!.split(',')[0]!, '--in', at('parts'))).out).toContain(row)
+    expect((await run('rerun', row!.split(',')[0]!, '--results', at('parts'))).out).toContain(row)
     expect((await run('pack', at('parts'), '--study', file, '--out', at('site.zip'))).code).toBe(0)
     expect(existsSync(at('site.zip'))).toBe(true)
     expect((await run('extend', file, '--by', '1', '--out', at('parts'))).code).toBe(0)

@@ -44,7 +44,7 @@ describe('an output that cannot be written', () => {
     'run shop.yaml --trace shop.yaml/a.log',
     'calibrate --measured none.csv --out shop.yaml/a.yaml',
     'measure none.yaml --samples shop.yaml/a',
-    'warm-up none.yaml --csv shop.yaml/a',
+    'warm-up none.yaml --csv-file shop.yaml/a',
     'pack none -o .',
     'chart none --out shop.yaml',
     'report none --out .',

@@ -46,7 +46,7 @@ describe('a system with code on the command line', () => {
   it('names the file for which runs are repeated, and is not packed with it', async () => {
     await runHere('sweep', study, '--out', out, '--jobs', '1')
     write('wait.json', '20')
-    expect((await runHere('why', study, '--out', out)).out).toMatch(/the code has changed: .\/wait.json$/m)
+    expect((await runHere('why', study, '--results', out)).out).toMatch(/the code has changed: .\/wait.json$/m)
     const { code, err } = await runHere('pack', out, '--study', study, '-o', join(folder, 'app.zip'))
     expect([code, err]).toEqual([1, expect.stringContaining('./wait.json')])
   })

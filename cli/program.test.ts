@@ -45,27 +45,6 @@ it.each([
   expect(await runHere(...line.split(' '))).toMatchObject({ code: 1, err: expect.stringContaining(`mean ${flag}?`) }),
 )
 
-it.each([
-  ['run m', '--measure a b', '--metric a b'],
-  ['rare m', '--within 1y --study', '--period 1y --bundled'],
-  ['warm-up m', '--at-most 10% --csv a.csv', '--longest 10% --csv-file a.csv'],
-  ['compare a b', '--margin 2% --csv a.csv', '--within 2% --csv-file a.csv'],
-  ['calibrate --measured a.csv', '--load a --chart b --no-chart', '--vary a --results b --no-chart'],
-  ['fit a.csv', '--gaps', '--interarrival'],
-  ['rerun 3f9a', '--in a b', '--results a b'],
-  ['why 3f9a', '--in a b', '--results a b'],
-  ['best a', '--minimize b', '--minimise b'],
-])('takes the earlier names of options without showing them: %s %s', async (start, earlier, present) => {
-  const [name, ...words] = start.split(' ')
-  const parsed = (options: string) => {
-    const command = makeProgram().commands.find((one) => one.name() === name)!
-    return command.action(() => {}).parseAsync([...words, ...options.split(' ')], { from: 'user' })
-  }
-  const command = await parsed(earlier)
-  expect(command.opts()).toEqual((await parsed(present)).opts())
-  expect(command.helpInformation()).not.toContain(`  ${earlier.split(' ')[0]} `)
-})
-
 it('has the same options for the runs in every command that takes a seed, but for those that would mean nothing', () => {
   const all = ['--set', '--seed', '--replications', '--warm-up', '--horizon']
   const lacking = commands.flatMap((command) => {

@@ -1,4 +1,4 @@
-import { Command as PlainCommand, type ErrorOptions, Option, type ParseOptionsResult } from 'commander'
+import { Command as PlainCommand, type ErrorOptions, type ParseOptionsResult } from 'commander'
 import { largest } from '../../models/framework/values/extremes.ts'
 import { sharedOptions } from './options.ts'
 
@@ -12,6 +12,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   '--replications': ['runs', 'reps', 'repeat', 'repeats', 'repetitions', 'trials', 'iterations'],
   '--horizon': ['duration', 'length', 'time'],
   '--out': ['output', 'dir', 'outdir', 'out-dir', 'folder'],
+  '--csv-file': ['csv'],
   '--plan': ['dry-run'],
   '--fresh': ['clean', 'overwrite', 'restart'],
 }
@@ -61,16 +62,6 @@ export class Command extends PlainCommand {
   takes(...names: readonly (keyof typeof sharedOptions)[]): this {
     for (const name of names) this.addOption(sharedOptions[name]())
     return this
-  }
-
-  /** Keeps accepting an earlier name of the option that was added last. The help does not show it. */
-  formerly(flags: string): this {
-    const present = this.options.findLast(({ hidden }) => !hidden)!
-    const former = new Option(flags).hideHelp()
-    // Commander replaces a default that is a list only if it is that of the option given.
-    former.defaultValue = present.defaultValue
-    former.attributeName = () => present.attributeName()
-    return this.addOption(present.parseArg === undefined ? former : former.argParser(present.parseArg))
   }
 
   /** Puts commands that can be tried as they stand behind the options in the help. */

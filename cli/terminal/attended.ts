@@ -5,8 +5,6 @@ import { Interrupted, interruption } from './interrupt.ts'
 import { ProgressLine } from './progress.ts'
 import { warn } from './terminal.ts'
 
-/** Milliseconds before the progress bar appears. */
-const patience = 700
 /** Milliseconds between its updates. */
 const pace = 200
 /** Milliseconds before warning of an overloaded run; shorter runs report it in their results. */
@@ -23,7 +21,6 @@ export function attended(
   title: string,
   { expectsOverload = false }: { expectsOverload?: boolean } = {},
 ): Executor {
-  const began = performance.now()
   const line = new ProgressLine()
   let round = 0
   let done = 0
@@ -51,7 +48,6 @@ export function attended(
         warn(`${underWay.notice} (In one of the runs under way.)`)
         hasWarned = true
       }
-      if (!process.stderr.isTTY || now - began < patience) return
       const share = Math.min(1, (done - doneBefore + (underWay?.done ?? 0)) / list.length)
       line.show({ title, share, elapsed: now - start, done, total, failed, round })
     }

@@ -21,14 +21,24 @@ export interface Progress {
 /** Progress below which start-up time would distort the estimate of the time left. */
 const early = 0.01
 
-/** A terminal line that each call of `show` redraws. Hide it before writing anything else. */
+/** Milliseconds before progress is shown. */
+const patience = 700
+
+/** A terminal line that each call redraws; without a terminal, it shows nothing. Hide it before writing anything else. */
 export class ProgressLine {
+  readonly #began = performance.now()
   #bar: SingleBar | undefined
 
+  /** Shows nothing at first, so that short work has no bar. */
   show(progress: Progress): void {
-    const words = describeProgress(progress)
+    if (performance.now() - this.#began >= patience)
+      this.draw(progress.title, progress.share, describeProgress(progress))
+  }
+
+  draw(title: string, share: number, words: string): void {
+    const payload = { title: printable(title), words }
     if (this.#bar === undefined) {
-      // Loaded here: a run that is short, or has no terminal, shows no bar.
+      // Loaded here, because a short run shows no bar.
       const bars = createRequire(import.meta.url)('cli-progress') as typeof import('cli-progress')
       this.#bar = new bars.SingleBar({
         format: '{title} {bar} {words}',
@@ -42,8 +52,8 @@ export class ProgressLine {
         gracefulExit: false,
         stream: process.stderr,
       })
-      this.#bar.start(1, progress.share, { title: printable(progress.title), words })
-    } else this.#bar.update(progress.share, { words })
+      this.#bar.start(1, share, payload)
+    } else this.#bar.update(share, payload)
   }
 
   hide(): void {

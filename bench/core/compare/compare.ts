@@ -8,6 +8,7 @@
  */
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
+import { ProgressLine } from '../../../cli/terminal/progress.ts'
 import { exitCodes } from '../../../cli/terminal/terminal.ts'
 import { resolveRevision } from '../../../experiments/checks/revision/checkout.ts'
 import {
@@ -78,8 +79,12 @@ export async function compareWith(
   }
   const trees = await copyTrees(root, base, scratch.path)
 
-  async function compareOne(subject: Subject, place: string): Promise<Comparison> {
+  const line = new ProgressLine()
+
+  async function compareOne(subject: Subject, index: number): Promise<Comparison> {
     const { name } = subject
+    const title = `[${index + 1}/${subjects.length}] ${name}`
+    line.draw(title, index / subjects.length, '')
     const start = performance.now()
     const timed = (decision: Decision): Comparison => ({
       name,
@@ -108,9 +113,10 @@ export async function compareWith(
       let pairs = 0
       const withinRounds = async (): Promise<Pair | undefined> => (pairs++ < rounds ? await nextPair() : undefined)
       const found = await decide(withinRounds, { margin, workloads: subjects.length }, (state, isLook) => {
-        const words = `${place} ${name}: ${figures(timed(state)).replaceAll(/ +/g, ' ').trim()}`
-        if (process.stderr.isTTY) showProgress(words)
-        else if (isLook && state.verdict === 'inconclusive') console.error(words)
+        const words = figures(timed(state)).replaceAll(/ +/g, ' ').trim()
+        line.draw(title, index / subjects.length, words)
+        // A log gets a line for each look.
+        if (!process.stderr.isTTY && isLook && state.verdict === 'inconclusive') console.error(`${title}: ${words}`)
       })
       const reason = `raise ${pairs > rounds ? '--rounds' : '--budget'} or ${subject.kind === 'study' ? 'shorten the study' : '--within'}`
       return { ...timed(found), ...(found.verdict === 'inconclusive' && { reason }) }
@@ -124,7 +130,7 @@ export async function compareWith(
       await withinBudget(meter({ ...trees, base: trees.head }, { ...subject, onBase: name }, signal)).catch(fail)
       return { ...timed(unmeasured), reason: `the base cannot run it: ${error.message}` }
     } finally {
-      showProgress('')
+      line.hide()
     }
   }
 
@@ -134,9 +140,7 @@ export async function compareWith(
   if (core === undefined && !countsInstructions) console.error('Without taskset, a verdict takes more pairs.\n')
   const comparisons: Comparison[] = []
   for (const [i, subject] of subjects.entries()) {
-    const place = `[${i + 1}/${subjects.length}]`
-    showProgress(`${place} ${subject.name}`)
-    const one = await compareOne(withBaseVersion(subject, root, commit, scratch.path), place)
+    const one = await compareOne(withBaseVersion(subject, root, commit, scratch.path), i)
     console.log(`${one.name.padEnd(35)} ${one.verdict.padEnd(23)} ${figures(one)}  ${one.reason ?? ''}`.trimEnd())
     comparisons.push(one)
   }
@@ -151,11 +155,6 @@ const VERDICTS: readonly Verdict[] = ['slower', 'faster', 'equal within the marg
 export function exitCodeOf(verdicts: readonly Verdict[]): number {
   if (verdicts.includes('slower')) return exitCodes.disagrees
   return verdicts.includes('inconclusive') ? exitCodes.inconclusive : exitCodes.ok
-}
-
-/** Replaces the last line of a terminal. */
-function showProgress(text: string): void {
-  if (process.stderr.isTTY) process.stderr.write(`\r\u001B[K${text.slice(0, process.stderr.columns - 1)}`)
 }
 
 const signed = (fraction: number): string => `${fraction < 0 ? '' : '+'}${fixedPercent(fraction)}`

@@ -11,7 +11,6 @@ export function addRerun(program: Command): void {
     .argument('<run>', 'run id (first column of runs.csv), or a prefix of it')
     .description('repeat one run of a study, print its CSV row and check that it matches the saved row')
     .option('--results <folder...>', 'folders to search for the run', ['results'])
-    .formerly('--in <folder...>')
     .option('--trace <file>', 'write an event trace: .json for https://ui.perfetto.dev, .log for text')
     .examples([
       ['meanwhile rerun 3f9a12', 'find the run by a prefix of its id'],

@@ -17,8 +17,6 @@ export function addWhy(program: Command): void {
       '--results <folder...>',
       'results folder of the study (default: results/<study>), or folders to search for the run (default: results)',
     )
-    .formerly('--in <folder...>')
-    .formerly('--out <folder>')
     .examples([
       ['meanwhile why queueing/mmc', 'what has changed since the last sweep'],
       ['meanwhile why 3f9a12', 'check one run, given a prefix of its id'],

@@ -19,7 +19,6 @@ export function addCalibrate(program: Command): void {
       '--vary <name>',
       'which clients or model parameter the measured load applies to, if there are several candidates',
     )
-    .formerly('--load <name>')
     .option(
       '--set <name=value...>',
       'override parameters of the study, or set the starting value of an unknown parameter',
@@ -31,7 +30,6 @@ export function addCalibrate(program: Command): void {
       'results folder for the chart and the saved runs (default: results/<study>-calibration)',
       outputFolder,
     )
-    .formerly('--chart <folder>')
     .option('--no-chart', 'draw no chart')
     .option(
       '--requests <n>',

@@ -17,11 +17,10 @@ import type { FitCommandOptions } from './fit-column.ts'
 export function addFit(program: Command): void {
   program
     .command('fit')
-    .argument('<file>', 'table of measurements, access log, or output of k6 or JMeter; may be gzip or zip')
+    .argument('<file>', 'table of measurements, access log, or output of k6 or JMeter; may be .gz or .zip')
     .argument('[column]', 'column to fit, such as service times; required if a table has several')
     .description('fit a probability distribution to measured values and print it as a line for a study file')
     .option('--interarrival', 'treat the column as arrival times and fit the interarrival times')
-    .formerly('--gaps')
     .option('--unit <unit>', 'unit of the values, such as ms, if the file does not state it')
     .option('--pattern <pattern>', "pattern of a line of your own log, such as '$time $status $latency_ms'")
     .option('--above <value>', 'use only values above this threshold, such as 0')

@@ -90,14 +90,7 @@ it('applies the key logs of a study to --set', async () => {
   const system =
     '{ users: { part: open-clients, rate: 1/s, calls: web }, web: { part: station, servers: 9, work: 1s } }'
   writeFileSync(study, `system: ${system}\nlogs: { unit: ms }\nrun: { horizon: 200s, replications: 1 }`)
-  const { out } = await runHere(
-    'run',
-    study,
-    '--set',
-    `web.work=empirical(${morgan})`,
-    '--measure',
-    'users.meanLatency',
-  )
+  const { out } = await runHere('run', study, '--set', `web.work=empirical(${morgan})`, '--metric', 'users.meanLatency')
   expect(out).toMatch(/meanLatency +[34]\d\b.* ms/)
 })
 

@@ -20,7 +20,6 @@ export function addCompare(program: Command): void {
     )
     .takes('set', 'seed', 'replications', 'warmUp', 'horizon')
     .option('--within <margin...>', 'largest difference that counts as equivalent: 2%, meanWait=5%, lost=0.001', [])
-    .formerly('--margin <margin...>')
     .option(
       '--ignore <parameter...>',
       'factors whose levels may differ between the two sides; fixed parameters always may',
@@ -39,7 +38,6 @@ export function addCompare(program: Command): void {
     .option('--all', 'also list metrics that are identical')
     .takes('json')
     .option('--csv-file <file>', 'also write the comparison as CSV, one row per metric and design point', outputFile)
-    .formerly('--csv <file>')
     .option(
       '--out <folder>',
       'folder for the results of the git revisions (default: results/compare/<study>)',

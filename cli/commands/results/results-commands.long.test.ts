@@ -51,7 +51,7 @@ describe('compare', () => {
   })
 
   it('ends with 4 for two seeds and few replications, and writes a row for each comparison', async () => {
-    const { code, out } = await run('compare', at('small'), at('other'), '--csv', at('compared.csv'))
+    const { code, out } = await run('compare', at('small'), at('other'), '--csv-file', at('compared.csv'))
     expect(out).toMatch(/servers=10 +meanWait .*4\/4 +INCONCLUSIVE \(needs about \d+ replications\)/)
     expect(readFileSync(at('compared.csv'), 'utf8').split('\n')[0]).toMatch(/^servers,metric,unit,verdict,a,b/)
     expect(code).toBe(4)

@@ -91,8 +91,7 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
   }
 }
 
-/** Milliseconds before the first sign of progress, and between two. */
-const progressDelay = 700
+/** Milliseconds between two signs of progress. */
 const progressInterval = 200
 
 /** Milliseconds without a finished replication after which the user is told why. */
@@ -120,7 +119,6 @@ async function askWithProgress(
       line.hide()
       note(slowStart)
     }
-    if (!process.stderr.isTTY || elapsed < progressDelay) return
     const share = Math.max(request.precision === 0 ? 0 : done / total, elapsed / (1000 * (budget ?? Infinity)))
     line.show({ title: 'rare', share: Math.min(1, share), elapsed, done, total, failed: 0, round: 1 })
   }, progressInterval)

@@ -20,7 +20,6 @@ export function addRare(program: Command): void {
       'value at which an excursion begins and ends (default: the value at rest, or a typical value)',
     )
     .option('--period <duration>', 'ask for the probability within this simulated time, such as 10min or 1y')
-    .formerly('--within <duration>')
     .option('--before <condition>', "ask for the probability before a condition becomes true, such as 'db.inside == 0'")
     .option('--warm-up <duration>', 'simulated time before a path begins; 0 starts from the initial state')
     .addOption(
@@ -46,7 +45,6 @@ export function addRare(program: Command): void {
     )
     .option('--max-events <n>', 'maximum number of events in one path', positiveInteger)
     .option('--bundled', 'use the bundled study if a model has the same name')
-    .formerly('--study')
     .takes('set', 'seed', 'json', 'out', 'fresh', 'jobs')
     .examples([
       ['meanwhile rare queueing/mmc --level servers.inside --to 40', 'how often the system holds 40 customers'],

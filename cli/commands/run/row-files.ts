@@ -5,9 +5,6 @@ import { Interrupted, interruptible } from '../../terminal/interrupt.ts'
 import { ProgressLine } from '../../terminal/progress.ts'
 import { exitCodes, note, warn } from '../../terminal/terminal.ts'
 
-/** Milliseconds before the progress bar appears. */
-const patience = 700
-
 /**
  * Writes the files of `--requests` and `--observations`, with a progress bar. After ^C there is no file.
  * @param total the number of runs, with those that have failed
@@ -20,7 +17,6 @@ export async function saveRows(runs: readonly FinishedRun[], total: number, path
     writeRows(runs, paths, (done) => {
       if (signal.aborted) throw Object.assign(new Interrupted(done, runs.length, []), { message: stopped })
       const elapsed = performance.now() - began
-      if (!process.stderr.isTTY || elapsed < patience) return
       line.show({ title: 'rows', share: done / runs.length, elapsed, done, total: runs.length, failed: 0, round: 1 })
     }),
   ).finally(() => line.hide())

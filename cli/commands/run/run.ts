@@ -68,7 +68,6 @@ export function addRun(program: Command): void {
       '--metric <metric...>',
       'metrics or parts to show (default: all metrics that apply, or a summary of the services); a percentile metric accepts any percentile, such as p95Wait for p99Wait',
     )
-    .formerly('--measure <metric...>')
     .takes('seed', 'replications', 'warmUp', 'horizon')
     .addOption(new Option('--json', 'print the results as a JSON object').conflicts('csv'))
     .option('--csv', 'print CSV with one row per replication, in the format of runs.csv')

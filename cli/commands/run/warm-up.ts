@@ -22,13 +22,11 @@ export function addWarmUp(program: Command): void {
     .option('--replications <n>', 'number of pilot runs to average', runCount, 10)
     .takes('horizon')
     .option('--longest <share>', 'longest warm-up to consider, as a fraction of the run length (up to 0.5)', share, 0.2)
-    .formerly('--at-most <share>')
     .option(
       '--csv-file <file>',
       'write the mean time series and their moving averages as CSV, for a Welch plot',
       outputFile,
     )
-    .formerly('--csv <file>')
     .takes('jobs', 'memory', 'eventList')
     .examples([
       ['meanwhile warm-up queueing/mmc', 'one line per metric'],

@@ -102,7 +102,7 @@ describe('best --minimise', () => {
   })
 
   it.each([
-    [['--minimize', 'api.servers'], '--minimise needs an objective'],
+    [['--minimise', 'api.servers'], '--minimise needs an objective'],
     [[...question, '--metric', 'api.meanWait'], 'cannot be used with'],
     [[...question, '--vary', 'api.servers=0..3'], '--vary api.servers=0..3: api.servers would have the level 0'],
     [[...question, '--set', 'api.servers=3'], 'The cost leaves nothing to search'],

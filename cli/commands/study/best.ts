@@ -44,9 +44,8 @@ export function addBest(program: Command): void {
     .addOption(new Option('--largest', 'maximise the metric').conflicts(ofCheapest))
     .option(
       '--minimise <cost>',
-      "cost of a design, such as '2 * web.copies + database.servers'; its integer parameters are searched (also --minimize)",
+      "cost of a design, such as '2 * web.copies + database.servers'; its integer parameters are searched",
     )
-    .formerly('--minimize <cost>')
     .option(
       '--until <condition>',
       "with --minimise: objective that the design must meet, such as 'clients.p99Latency <= 200ms'",

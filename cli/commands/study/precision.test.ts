@@ -44,7 +44,18 @@ describe('contrast', () => {
 describe('warm-up', () => {
   it('tells where the warm-up of each metric ends, and writes the data of a Welch plot', async () => {
     const file = join(folder, 'welch.csv')
-    const words = ['warm-up', 'queueing/mmc', '--horizon', '300', '--replications', '3', '--jobs', '1', '--csv', file]
+    const words = [
+      'warm-up',
+      'queueing/mmc',
+      '--horizon',
+      '300',
+      '--replications',
+      '3',
+      '--jobs',
+      '1',
+      '--csv-file',
+      file,
+    ]
     const { out: text } = await runHere(...words)
     expect(text).toMatch(/^meanWait +[\d.]+ s +[\d.]+ %/m)
     expect(text).toContain('MSER-5 on the average of 3 replications over 500 intervals to 300 s.')
@@ -61,7 +72,7 @@ describe('warm-up', () => {
   })
 
   it('refuses a share that cannot be deleted', async () => {
-    const { err } = await runHere('warm-up', 'queueing/mmc', '--at-most', '80%')
+    const { err } = await runHere('warm-up', 'queueing/mmc', '--longest', '80%')
     expect(err).toContain('at most 0.5')
   })
 })

@@ -41,7 +41,7 @@ describe('sweep --real', () => {
   it('is never taken for a simulated sweep', async () => {
     const id = readFileSync(join(out, 'runs.csv'), 'utf8').split('\n')[1]!.slice(0, 16)
     expect((await runHere('sweep', file, '--out', out)).err).toContain('with --real; this is study')
-    expect((await runHere('rerun', id, '--in', out)).err).toContain('was measured in real time')
+    expect((await runHere('rerun', id, '--results', out)).err).toContain('was measured in real time')
     for (const command of ['reproduce', 'pack'])
       expect((await runHere(command, out)).err).toContain('was measured in real time')
     expect(readFileSync(join(out, 'simulated', 'runs.csv'), 'utf8')).not.toContain(id)

@@ -104,7 +104,7 @@ describe('results of a sweep with --set', () => {
   const of = (command: string, ...words: string[]) => runHere(command, at('bank.yaml'), ...words)
 
   it('are current, and extended with the same settings', async () => {
-    expect((await of('why', '--out', at('set'))).out).toContain('10 of 10 runs are saved and up to date')
+    expect((await of('why', '--results', at('set'))).out).toContain('10 of 10 runs are saved and up to date')
     await sweep('bank.yaml', 'longer', '--set', 'servers=3')
     expect((await of('extend', '--out', at('longer'), '--by', '1')).out).toContain('12 runs (10 were there already)')
     expect(readManifest(at('longer'))).toMatchObject({
