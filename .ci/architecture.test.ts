@@ -96,6 +96,7 @@ describe('the dependency rule', () => {
         'chart',
         'claims',
         'report',
+        'upgrade',
         'testing',
       ],
       // Not the bundled studies, which are data.
@@ -204,9 +205,14 @@ describe('the dependency rule', () => {
   })
 
   it('keeps analysis apart from engine, models, experiments and cli', () => {
-    const shared = ['metrics/metric', 'metrics/remark', 'values/extremes', 'values/numbers'].map(
-      (name) => `models/framework/${name}.ts`,
-    )
+    const shared = [
+      'metrics/metric',
+      'metrics/remark',
+      'values/extremes',
+      'values/former-names',
+      'values/hash',
+      'values/numbers',
+    ].map((name) => `models/framework/${name}.ts`)
     const files = [...inFolder('analysis'), ...production.filter(({ path }) => shared.includes(path))]
     expect(
       offenders(files, (target) => !isOwn(target) || target.startsWith('analysis/') || shared.includes(target)),

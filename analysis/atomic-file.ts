@@ -14,9 +14,8 @@ import {
 import { hostname } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { AnalysisError, fileError } from './errors.ts'
-import { ContentHash, describesItself, foldersOfSelfDescribing, listName } from './own-files.ts'
+import { ContentHash, describesItself, foldersOfSelfDescribing, listName, namesIn } from './own-files.ts'
 import { sleep } from './sleep.ts'
-import { namesIn } from './unlisted-results.ts'
 import { isInput, isStream, listingOf, listOf, realPath, refuseToReplace } from './write-guard.ts'
 
 /** Milliseconds that a file may be in the hands of a virus scanner or a backup, which Windows lets nobody replace then. */

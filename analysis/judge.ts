@@ -146,7 +146,7 @@ const exactly = ({ estimate }: Evidence): Range => ({ low: estimate, high: estim
 /** The number of runs, including those without a value of the metric. */
 const runsOf = ({ replications, flags }: Evidence): number => replications + (numberIn(flags, 'MISSING') ?? 0)
 const hasNoInterval = ({ low }: Evidence): boolean => Number.isNaN(low)
-/** Where no kind is declared, as in older results, the name has to tell. */
+/** Where a model declares no kind, the name has to tell. */
 const isUtilisation = ({ metric, kind }: Pick<Evidence, 'metric' | 'kind'>): boolean =>
   kind === undefined ? /utili[sz]ation(\[|$)/i.test(metric) : kind === 'utilisation'
 export const notEnded = (metric: string): string => `${metric} rests on a time that had not ended in some runs`

@@ -56,7 +56,7 @@ describe('a manifest', () => {
     writeFileSync(path, '{"schema": ')
     expect(() => readManifest(folder)).toThrow(`${path} is not valid JSON`)
     writeFileSync(path, '{"schema":"meanwhile/manifest@9"}')
-    expect(() => readManifest(folder)).toThrow('has schema "meanwhile/manifest@9"; expected "meanwhile/manifest@1"')
+    expect(() => readManifest(folder)).toThrow('has schema "meanwhile/manifest@9"; expected "meanwhile/manifest@2"')
     writeFileSync(path, '[1]')
     expect(() => readManifest(folder)).toThrow('has no "schema"')
     writeFileSync(path, toJson({ ...manifest, study: { ...manifest.study, metrics: undefined } }))

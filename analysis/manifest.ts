@@ -8,10 +8,11 @@ import { designOrder } from './design-order.ts'
 import { AnalysisError, fileError } from './errors.ts'
 import { fromJson, toJson } from './json.ts'
 import type { PlainValue, RunRecord, StudyDescription } from './record.ts'
+import { olderSchema, upgradedManifest } from './upgrade/folder.ts'
 import { variantsFolder } from './variants.ts'
 
 /** Name and version of the manifest's format. */
-const manifestSchema = 'meanwhile/manifest@1'
+const manifestSchema = 'meanwhile/manifest@2'
 
 /** The subfolder of a results folder that holds the tables from before the last change. */
 export const previousFolder = 'previous-tables'
@@ -263,12 +264,15 @@ export function readManifest(resultsDir: string): Manifest {
     const said = cause instanceof Error ? cause.message : String(cause)
     throw new AnalysisError(`${path} is not valid JSON: ${said}. Run the study again to rewrite it.`, { cause })
   }
-  return checked(path, data)
+  const manifest = checked(path, data)
+  return manifest.schema === manifestSchema
+    ? manifest
+    : { ...upgradedManifest(resultsDir, manifest), schema: manifestSchema }
 }
 
 function checked(path: string, data: unknown): Manifest {
   const found = (data as { schema?: unknown } | null)?.schema
-  if (found !== manifestSchema) {
+  if (found !== manifestSchema && found !== olderSchema) {
     const given = found === undefined ? 'no "schema"' : `schema ${JSON.stringify(found)}`
     throw new AnalysisError(`${path} has ${given}; expected "${manifestSchema}", as written by \`meanwhile run\`.`)
   }

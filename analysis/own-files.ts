@@ -6,7 +6,17 @@
  * no entry. A file that has been edited has another hash, and so is the user's.
  */
 import { createHash } from 'node:crypto'
-import { appendFileSync, closeSync, existsSync, mkdirSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
+import {
+  appendFileSync,
+  closeSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  statSync,
+} from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { cacheFolder } from './cache-record.ts'
 
@@ -144,5 +154,20 @@ export class FileList {
     const all = Array.from(lines, ([, hash, name]) => ({ hash: hash!, name: name! }))
     // The list may come with somebody else's results.
     return all.filter(({ name }) => !name.split(/[\\/]/).includes('..'))
+  }
+}
+
+/** Whether a folder has a journal or a manifest. */
+export function holdsResults(folder: string): boolean {
+  const isMark = (name: string): boolean => /^(journal|manifest)\..*json/.test(name) && describesItself(folder, name)
+  return namesIn(folder).some(isMark)
+}
+
+/** The names in a folder; none if it is not there or cannot be read. */
+export function namesIn(folder: string): string[] {
+  try {
+    return readdirSync(folder)
+  } catch {
+    return []
   }
 }

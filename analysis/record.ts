@@ -6,7 +6,7 @@
  * results were made. The subfolders read, write, draw and compare these; `index.ts` is the public entry.
  *
  * The data survives a trip through JSON (for infinities, see `json.ts`). Nothing in this folder runs a simulation, or
- * imports the engine or a model. It shares with models only number formats and the types of metrics and remarks.
+ * imports the engine or a model. It shares with models only number formats, a hash, former names, and the types of metrics and remarks.
  * @module
  */
 import type { ChartSpec, FigureSpec } from './chart/chart-spec.ts'

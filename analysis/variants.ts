@@ -5,7 +5,7 @@
  * Nothing is estimated again. Variants may compute a metric of one name in different ways, so whatever reads single runs
  * takes its definition from `metricsAt`. The joined description has only what is shown.
  */
-import { exactValue, plainValue } from './csv/csv-lines.ts'
+import { exactValue } from './csv/csv-lines.ts'
 import { smallest } from '../models/framework/values/extremes.ts'
 import { groupBy } from './group-by.ts'
 import { directionOf } from './metric-kind.ts'
@@ -22,9 +22,7 @@ export const levelOf = ({ name }: Pick<Variant, 'name'>): PlainValue => exactVal
 
 /** Undefined in a study without variants. */
 export const variantAt = ({ variants }: Pick<StudyDescription, 'variants'>, levels: Levels): Variant | undefined =>
-  variants?.find((variant) => levelOf(variant) === levels['variant']) ??
-  // Release 1.0.0 stored the name 2.10 as the number 2.1.
-  variants?.find(({ name }) => plainValue(name) === levels['variant'])
+  variants?.find((variant) => levelOf(variant) === levels['variant'])
 
 /** The metric of the model for which a study's own one is only another name. */
 const renamedBy = ({ derived }: MetricDescription): string | undefined =>
@@ -173,10 +171,10 @@ export const joinedPoint = ({ folder }: Pick<Variant, 'folder'>, point: string):
 
 /** The levels of all factors of a study, from the values of one of its variants. */
 export function joinedLevels({ factors }: StudyDescription, variant: Variant, values: Levels): Levels {
-  const known = factors.find(({ name }) => name === 'variant')?.levels ?? []
-  // Results of release 1.0.0 keep the level that they have.
-  const level = known.includes(levelOf(variant)) ? levelOf(variant) : plainValue(variant.name)
-  const factorValues = new Map(variant.study.factors.map(({ name }) => [name, values[name]!])).set('variant', level)
+  const factorValues = new Map(variant.study.factors.map(({ name }) => [name, values[name]!])).set(
+    'variant',
+    levelOf(variant),
+  )
   return Object.fromEntries(factors.map(({ name }) => [name, factorValues.get(name) ?? '']))
 }
 

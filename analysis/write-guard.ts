@@ -7,8 +7,8 @@ import { existsSync, mkdtempSync, realpathSync, rmdirSync, statSync } from 'node
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { AnalysisError, fileError } from './errors.ts'
 import { list } from './methods/words.ts'
-import { FileList, hashOfFile, listName } from './own-files.ts'
-import { holdsResults, recognisedFiles } from './unlisted-results.ts'
+import { FileList, hashOfFile, listName, holdsResults } from './own-files.ts'
+import { recognisedFiles } from './upgrade/unlisted-results.ts'
 
 /** The tables of a results folder, and last their manifest. */
 export const tableNames: readonly string[] = [

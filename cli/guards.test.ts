@@ -77,8 +77,8 @@ it.each([
 
 it('refuses a journal of a newer format', async () => {
   mkdirSync('newer')
-  writeFileSync('newer/journal.ndjson', '{"journal":3}\n')
-  expect((await run('sweep shop.yaml --out newer')).err).toContain('journal.ndjson has format 3, and this version')
+  writeFileSync('newer/journal.ndjson', '{"journal":4}\n')
+  expect((await run('sweep shop.yaml --out newer')).err).toContain('journal.ndjson has format 4, and this version')
 })
 
 it('points at the part whose file has the error', async () => {

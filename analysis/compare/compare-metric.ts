@@ -94,7 +94,7 @@ export function compareMetric(
   const paired = sameSeed(runsA, runsB)
   const [rowsA, rowsB] = paired ? commonReplications(runsA, runsB) : [runsA, runsB]
   // A run with a denominator of 0 has no ratio of its own, but counts in the totals.
-  // Older results lack the terms of a study's own ratio.
+  // A side may lack the terms of a study's own ratio.
   const linearA = linearised(metric, rowsA)
   const linearB = linearised(metric, rowsB)
   const hasTotals = linearA !== rowsA && linearB !== rowsB

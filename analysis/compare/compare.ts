@@ -30,7 +30,6 @@ import { directionOf } from '../metric-kind.ts'
 import { metricsAt } from '../variants.ts'
 import { eachLevel } from '../levels.ts'
 import { isUnended, keepsBound } from '../unended.ts'
-import { nameIn, underNamesOf } from '../synonyms.ts'
 
 /** One metric at one design point. */
 export interface Difference extends Omit<Finding, 'certain' | 'spread' | 'scale' | 'runs'> {
@@ -91,10 +90,8 @@ export interface CompareOptions {
  * @throws AnalysisError when nothing can be compared, or an option makes no sense.
  */
 export function compareRuns(a: Side, b: Side, asked: CompareOptions = {}): ComparisonReport {
-  b = { ...underNamesOf(a.study, b.study)(b), name: b.name }
   const options = forEachLevel(
     asked,
-    a.study,
     a.study.metrics.filter(({ name, by }) => by !== undefined && b.study.metrics.some((one) => one.name === name)),
   )
   const { margins = [], ignore = [], oneSided } = options
@@ -104,7 +101,7 @@ export function compareRuns(a: Side, b: Side, asked: CompareOptions = {}): Compa
   const skipped = [...new Set(noMeans.map(({ name }) => name))]
   const shared = a.study.metrics
     .filter(({ name }) => ofB.has(name) && !skipped.includes(name) && !isUnmeasured(a, name) && !isUnmeasured(b, name))
-    // Older results declare less.
+    // One side may declare more of a metric.
     .map((metric) => ({ ...ofB.get(metric.name), ...metric }))
   const names = shared.map(({ name }) => name)
   const named = { '--metric': options.metrics, '--smallest': oneSided?.smallest, '--largest': oneSided?.largest }
@@ -149,7 +146,8 @@ export function compareRuns(a: Side, b: Side, asked: CompareOptions = {}): Compa
   const unjudged = findingsOf(oneSided ? all.filter((metric) => !metrics.includes(metric)) : [])
     .filter(({ finding }) => finding.certain?.verdict !== 'IDENTICAL')
     .map(differenceOf)
-  const remarks = uncompared(a, b, unmatched, asked)
+  const isIdentical = comparisons.every((one) => one.verdict === 'IDENTICAL')
+  const remarks = uncompared(a, b, unmatched, asked, isIdentical)
   const ofJudged = worst(comparisons, remarks.length > 0)
   const verdict = ofJudged === 'IDENTICAL' && unjudged.length > 0 ? 'NO-WORSE' : ofJudged
   const notes = methodNotes(metrics, comparisons)
@@ -182,17 +180,9 @@ function asDefinedAt(
 }
 
 /** In the options, a metric by a key stands for each of these levels. */
-function forEachLevel(
-  options: CompareOptions,
-  study: Side['study'],
-  levels: readonly MetricDescription[],
-): CompareOptions {
+function forEachLevel(options: CompareOptions, levels: readonly MetricDescription[]): CompareOptions {
   const { metrics, margins = [], oneSided } = options
-  const each = (names: readonly string[] = []): string[] =>
-    eachLevel(
-      levels,
-      names.map((name) => nameIn(study, name)),
-    )
+  const each = (names: readonly string[] = []): string[] => eachLevel(levels, names)
   return {
     ...options,
     ...(metrics && { metrics: each(metrics) }),
@@ -249,7 +239,11 @@ function uncompared(
   b: Side,
   unmatched: Matching['unmatched'],
   { metrics, oneSided }: CompareOptions,
+  isIdentical: boolean,
 ): string[] {
+  // A parameter that only one side has changes nothing where all results are identical.
+  const isOfNoEffect = (side: Side, name: string): boolean =>
+    isAsBefore(side, name) || (isIdentical && side.study.factors.every((one) => one.name !== name))
   const points = (side: Side, count: number): string[] =>
     count === 0 ? [] : [`${count} design points only in ${side.name}`]
   const names = (kind: 'parameter' | 'metric', side: Side, other: Side): string[] =>
@@ -257,7 +251,7 @@ function uncompared(
       .filter(({ name }) => !other.study[`${kind}s`].some((one) => one.name === name))
       .filter(({ name }) =>
         kind === 'parameter'
-          ? !isAsBefore(side, name)
+          ? !isOfNoEffect(side, name)
           : metrics === undefined || eachLevel(side.study.metrics, metrics).includes(name),
       )
       .map(({ name }) => `${kind} "${name}" only in ${side.name}`)

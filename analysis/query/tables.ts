@@ -1,5 +1,5 @@
 import { closeSync, fstatSync, openSync, readSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { csvText } from '../csv/csv-text.ts'
 import { readLines, readSummary } from '../csv/files/read-tables.ts'
 import { columnsAfterFactors, columnsBeforeFactors, levelsText } from '../csv/summary-text.ts'
@@ -9,6 +9,7 @@ import { keysOf, membersOf } from '../levels.ts'
 import { type Results, resultsOf } from '../manifest.ts'
 import type { Factor, PlainValue, StudyDescription } from '../record.ts'
 import { sqlName, sqlText } from './duckdb.ts'
+import { needsUpgrade } from '../stored-text.ts'
 
 /** The tables that a query can name, and what is in them. */
 export const tableDocs = {
@@ -170,7 +171,8 @@ function asWritten(path: string, copies: Copies): string {
   }
   const text = start.toString('latin1')
   const whole = text.length === LOOKED_AT || text.endsWith('\n')
-  if (whole && /^[^\n]*,/.test(text) && !text.includes('\0') && !/\r|(?:^|\n)[ \t,]*\n/.test(text)) return path
+  const isPlain = whole && /^[^\n]*,/.test(text) && !text.includes('\0') && !/\r|(?:^|\n)[ \t,]*\n/.test(text)
+  if (isPlain && !needsUpgrade(dirname(path))) return path
   const [header, ...rows] = readLines(path)
   const cells = rows.map((row) => row.cells)
   const copy = join(copies.folder, `${copies.originals.size}.csv`)

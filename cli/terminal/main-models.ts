@@ -1,5 +1,4 @@
 import type { StudyDescription } from '../../analysis/record.ts'
-import { commonNames } from '../../analysis/synonyms.ts'
 
 /** The five main models, which `list` shows first and `describe` in full, each with the metrics that `run` shows first. */
 export const mainModels: ReadonlyMap<string, readonly string[]> = new Map([
@@ -23,10 +22,4 @@ export function mainMetricsOf({ model, metrics, gated = [] }: StudyDescription):
     (names) => names.filter((one) => single.includes(one)),
   )
   return (choices.find((names) => names.length > 0) ?? []).slice(0, mostDrawn)
-}
-
-/** The same for a study that is being written, which uses the common names. */
-export function mainMetricsToWrite(study: StudyDescription): string[] {
-  const common = mainModels.has(study.model) ? commonNames : {}
-  return mainMetricsOf(study).map((name) => common[name] ?? name)
 }

@@ -27,7 +27,6 @@ import { membersNamed } from '../../analysis/levels.ts'
 import type { RequestRow } from '../../models/framework/metrics/request-log.ts'
 import { detailsOf, type FinishedRun, repeatRun, type RowListeners } from '../run/rows/repeat.ts'
 import type { Drawing } from '../../analysis/chart/draw-chart.ts'
-import { nameIn } from '../../analysis/synonyms.ts'
 
 /** Representations of a value by media type; plain text is always present. */
 type Forms = Readonly<Record<string, string>> & { readonly 'text/plain': string }
@@ -304,13 +303,6 @@ export class Results<
     metric: Metric | Further,
     at: IfStrict<{ readonly [K in Factor]?: PlainValue }, SummaryRow['factors']> = {},
   ): SummaryRow {
-    const { description } = this
-    const stored = ([name, level]: [string, unknown]): [string, unknown] => {
-      const factor = description.factors.find((one) => one.name === nameIn(description, name))
-      return [factor?.name ?? name, level]
-    }
-    metric = nameIn(description, metric) as Metric
-    at = Object.fromEntries(Object.entries(at).map(stored)) as typeof at
     const members = membersNamed(this.description, [metric, ...Object.keys(at)]).filter(
       ({ level }) => level !== undefined,
     )

@@ -4,8 +4,7 @@ import { caught, ValueProblem } from '../../models/framework/values/value-proble
 import type { Model, Parameter, PlainValue } from '../../models/framework/model/definition.ts'
 import { isUsed } from './factors/read-free-factors.ts'
 import type { TextReader } from './input-reader.ts'
-import { changedSource, isMap, type Place } from './text/place.ts'
-import type { StudySource } from './text/text.ts'
+import { isMap, type Place } from './text/place.ts'
 import { readEach, StudyError } from './text/study-error.ts'
 import { UNCHANGED } from '../../models/framework/parameters/field.ts'
 import { isSlowdown, withClassesInUse } from '../../models/framework/model/common-names.ts'
@@ -26,10 +25,8 @@ export function withFieldsOfStudy(root: Place, declared: Model, readText: TextRe
     const map = root.at(...path)
     return isMap(map.value) ? Object.keys(map.value).map((key) => map.at(key)) : []
   })
-  const model = withClassesInUse(
-    declared,
-    namesInUse(root, declared, [...keys.map(({ key }) => key), ...Object.keys(settings), ...named], readText),
-  )
+  const set = [...keys.map(({ key }) => key), ...Object.keys(settings), ...named]
+  const model = withClassesInUse(declared, namesOfClasses(root, set))
   const levelsOf = (name: string): PlainValue[] => {
     const parameter = model.parameters[name]!
     const set = settings[name] === undefined ? undefined : caught(ValueProblem, () => parameter.parse(settings[name]))
@@ -58,51 +55,15 @@ export function withFieldsOfStudy(root: Place, declared: Model, readText: TextRe
   return withFields(model, new Map([...fields].toSorted(([a], [b]) => (a < b ? -1 : 1))))
 }
 
-/** A study without the fixed values that an option replaces under the other name of their parameter; undefined if it has none. */
-export function withoutReplaced(source: StudySource, { commonNames = {} }: Model): StudySource | undefined {
-  const content = source.content as Readonly<Record<string, unknown>>
-  const has = (key: string, name: string): boolean => Object.hasOwn(Object(content[key]) as object, name)
-  // What an option has put into a study has no place in its file.
-  const isWritten = (key: string, name: string): boolean => source.place([key, name]) !== undefined
-  const isOption = (name: string): boolean =>
-    Object.hasOwn(source.settings ?? {}, name) || ['fix', 'vary'].some((key) => has(key, name) && !isWritten(key, name))
-  const replaced = Object.entries(commonNames)
-    .flatMap((names) => [names, names.toReversed()] as [string, string][])
-    .flatMap(([name, other]) => (has('fix', name) && isWritten('fix', name) && isOption(other) ? name : []))
-  if (replaced.length === 0) return undefined
-  const fix = Object.entries(content['fix'] as object).filter(([name]) => !replaced.includes(name))
-  return changedSource(source, { content: { ...content, fix: Object.fromEntries(fix) } })
-}
-
-/**
- * The names of a study that `withClassesInUse` needs. Of a parameter with two names, one that it sets counts, or else
- * one that it only reads. The common name is a factor of the study's own if the study also sets the released one, or
- * computes with it as a number where the parameter is a distribution.
- */
-function namesInUse(
-  root: Place,
-  { commonNames = {}, parameters }: Model,
-  set: readonly string[],
-  readText: TextReader,
-): string[] {
-  const written = JSON.stringify(
-    ['derive', 'where', 'metrics', 'also', 'skip', 'design'].map((key) => root.at(key).value),
+/** The names that make a model report by class: `class` itself, and slowdowns wherever the study names them. */
+function namesOfClasses(root: Place, set: readonly string[]): string[] {
+  const shown = JSON.stringify(
+    ['derive', 'where', 'metrics', 'measure', 'charts', 'claims'].map((key) => root.at(key).value),
   )
-  const read = [...written.split(/\W/), ...namesRead(root, readText)]
-  const inUse = Object.entries(commonNames).flatMap(([released, common]) => {
-    const both = [released, common]
-    if (!both.some((name) => set.includes(name)))
-      return read.includes(released) ? released : both.filter((name) => read.includes(name))
-    const isOtherKind = parameters[released]?.kind === 'law' && !written.includes(`(${common})`)
-    if (set.includes(common) && isOwnName(root, common) && (set.includes(released) || isOtherKind)) return released
-    return both.filter((name) => set.includes(name))
-  })
-  const shown = JSON.stringify(['measure', 'charts', 'claims'].map((key) => root.at(key).value)).split(/[^\w.]/)
-  const slowdowns = [...set, ...read, ...shown].filter(isSlowdown)
-  return [...inUse, ...slowdowns, ...(set.includes('class') && !isOwnName(root, 'class') ? ['class'] : [])]
+  return [...set.filter((name) => name === 'class'), ...[...set, ...shown.split(/[^\w.]/)].filter(isSlowdown)]
 }
 
-/** Whether a name such as `slo` is a factor or a variable of the study's own. A new name never takes a user's. */
+/** Whether a name such as `slo` is a factor or a variable of the study's own. A model has a field only where a study asks for it. */
 function isOwnName(root: Place, name: string): boolean {
   if (name.includes('.')) return false
   const shown = JSON.stringify(['measure', 'metrics', 'charts', 'claims'].map((key) => root.at(key).value))

@@ -88,9 +88,6 @@ export function plannedStudy({ model, data }: FoundModel, decided: Decided): Pla
   const added = declaredAdded(model)
   // A search has no points yet.
   const isShown = (one: string): boolean => !isOfNetwork(model, one) || points.length === 0 || points.some(hasNetwork)
-  // A metric of the study takes the column of a newer parameter of its name.
-  const isOwnMetric = (one: string): boolean =>
-    derived.some((metric) => metric.name === one && metric.derived!.expression !== one && model.newer?.includes(one))
   const description: StudyDescription = {
     name,
     title,
@@ -98,7 +95,7 @@ export function plannedStudy({ model, data }: FoundModel, decided: Decided): Pla
     ...(parts && { parts }),
     ...(data && { data }),
     parameters: Object.entries(model.parameters)
-      .filter(([one]) => isShown(one) && !isOwnMetric(one))
+      .filter(([one]) => isShown(one))
       .map(([parameter, { unit }]) => ({ name: parameter, unit })),
     ...(added && { added }),
     ...(model.free && { free: model.free }),

@@ -1,12 +1,14 @@
 /**
  * Reads a study, and checks it against its model before anything runs.
  *
- * 1. `text/` parses the YAML and keeps positions, so that errors point at a key.
+ * `readStudy` goes through these steps once, in this order:
+ * 1. `text/` has parsed the YAML and kept positions, so that errors point at a key.
  * 2. `schema/` checks keys and types.
- * 3. The model is looked up, or `system/` reads the parts that make one. `policies.ts` adds the user's policies,
- *    and `network.ts` reads the network. `own-names.ts` adds the study's own factors.
- * 4. `run-settings/` reads run length and replications, and `factors/` makes the design points.
- * 5. `planned.ts` assembles the description. `metrics/` and `charts/` check metrics, claims and charts against it.
+ * 3. The model is looked up, or `system/` reads the parts that make one.
+ * 4. `network.ts` turns the study's network into values of parameters.
+ * 5. The model gets what the study adds: policies (`policies.ts`), fields (`fields.ts`) and free factors.
+ * 6. `run-settings/` reads run length and replications, and `factors/` makes the design points.
+ * 7. `planned.ts` assembles the description. `metrics/` and `charts/` check metrics, claims and charts against it.
  *
  * Models and files come from a `StudyLibrary`, so a browser can read a study too; `files/` has the one for Node.
  * `setting.ts` prepares a single setting. `design/plan.ts` turns a study into runs.
@@ -40,7 +42,6 @@ import { drawnParts } from './system/drawn-parts.ts'
 import { inputReader, type TextReader } from './input-reader.ts'
 import { namedPercentiles, mentions, byClass, namesByClass } from './metrics/named-percentiles.ts'
 import { checkReplaced, withNetworkFixed, withSiteFaultsApart } from './network.ts'
-import { withOwnNames } from './own-names.ts'
 import { choices, Place } from './text/place.ts'
 import { type FoundModel, plannedStudy, type PlannedStudy, withRatioParts } from './planned.ts'
 import { type PolicyLibrary, withPoliciesOfStudy } from './policies.ts'
@@ -60,7 +61,9 @@ import { directionOf } from '../../analysis/metric-kind.ts'
 import { hasVariants, variantNames } from './variants/overlay.ts'
 import { withCommonNames } from './variants/shared-metrics.ts'
 import { commandLine } from '../../analysis/command-line.ts'
-import { withFieldsOfStudy, withoutReplaced } from './fields.ts'
+import { withFieldsOfStudy } from './fields.ts'
+import { withFreeFactors } from './factors/free-factors.ts'
+import { readFreeFactors } from './factors/read-free-factors.ts'
 
 export type { FoundModel, PlannedStudy } from './planned.ts'
 
@@ -136,45 +139,72 @@ export async function readStudy(
       'key',
     )
   }
-  source = withSiteFaultsApart(source)
-  let root = new Place(withTitle(source, name))
-  const modelOf = async (): Promise<FoundModel> => {
-    const found = await (content!.system === undefined
-      ? findModel(root.at('model'), content!.model!, library)
-      : findSystem(root, systemName(name), content!, library))
-    const fixed = withNetworkFixed(source, found.model)
-    if (fixed !== source) {
-      source = fixed
-      root = new Place(withTitle(source, name))
-      content = problems.length === 0 ? checkShape(root) : (wellShaped(root) ?? content)
-    }
-    const plain = await withPoliciesOfStudy(root, found.model, library)
-    const reader = inputReader(library.readText, content!.logs)
-    const timed = withShortestRun(root.at('run'), content!.run ?? {}, plain)
-    const model = withFiles(reader, () => withFieldsOfStudy(root, timed, library.readText))
-    return { ...found, model: withFiles(reader, () => withOwnNames(root, content!, model, library.readText)) }
-  }
-  const shaped = caught(StudyError, () => checkShape(root))
-  const problems = shaped instanceof StudyError ? [shaped] : []
-  let content = shaped instanceof StudyError ? wellShaped(root) : shaped
-  let found: FoundModel | undefined
+  const [shaped, problems] = shapeOf(name, withSiteFaultsApart(source))
+  if (shaped === undefined) throw together(problems)
   try {
-    found = content && (await modelOf())
-    const shorter = found && withoutReplaced(source, found.model)
-    if (shorter !== undefined) return await readStudy(name, shorter, library, pointsOf)
-    if (found && source.variant !== undefined) content = withCommonNames(root, content!, found.model)
-    if (problems.length === 0) return await studyOf({ name, source, root, library, pointsOf }, content!, found!)
+    const declared = await declaredModel(name, shaped, library)
+    // Which keys a network has depends on the model. They become values under `fix`, whose types are checked too.
+    const withNetwork = withNetworkFixed(shaped.source, declared.model)
+    const [text = shaped, ofNetwork = []] = withNetwork === shaped.source ? [] : shapeOf(name, withNetwork)
+    problems.push(...ofNetwork)
+    const found = { ...declared, model: await modelOfStudy(text, declared.model, library) }
+    const reading = { name, ...text, library, pointsOf }
+    if (problems.length === 0) return await checkedStudy(reading, found)
+    problems.push(...problemsOfKeys(reading, found.model))
   } catch (error) {
+    if (problems.length === 0) throw error
     if (error instanceof StudyError) problems.push(error)
-    else if (problems.length === 0) throw error
   }
-  const further =
-    found && withFiles(inputReader(library.readText, content!.logs), () => problemsOfKeys(root, content!, found.model))
-  throw together([...problems, ...(further ?? [])])
+  throw together(problems)
+}
+
+/** A study whose keys and types are right. */
+interface Shaped {
+  readonly source: StudySource
+  readonly root: Place
+  readonly content: StudyContent
+}
+
+/** Checks keys and types. After a problem, the keys that are right are read on, so that one message has all problems. */
+function shapeOf(name: string, source: StudySource): [Shaped | undefined, StudyError[]] {
+  const root = new Place(withTitle(source, name))
+  const checked = caught(StudyError, () => checkShape(root))
+  if (!(checked instanceof StudyError)) return [{ source, root, content: checked }, []]
+  const content = wellShaped(root)
+  return [content && { source, root, content }, [checked]]
+}
+
+function declaredModel(name: string, { root, content }: Shaped, library: StudyLibrary): Promise<FoundModel> {
+  return content.system === undefined
+    ? findModel(root.at('model'), content.model!, library)
+    : findSystem(root, systemName(name), content, library)
+}
+
+/** A model with the policies, the fields and the free factors of a study. */
+async function modelOfStudy({ root, content }: Shaped, declared: Model, library: StudyLibrary): Promise<Model> {
+  const withPolicies = await withPoliciesOfStudy(root, declared, library)
+  const timed = withShortestRun(root.at('run'), content.run ?? {}, withPolicies)
+  return withFiles(inputReader(library.readText, content.logs), () => {
+    const model = withFieldsOfStudy(root, timed, library.readText)
+    return withFreeFactors(model, readFreeFactors(root, content, model))
+  })
+}
+
+/** @throws {StudyError} for the first problem, with those of the other keys */
+async function checkedStudy(reading: Reading, found: FoundModel): Promise<Study> {
+  const { source, root, content } = reading
+  let completed = content
+  try {
+    if (source.variant !== undefined) completed = withCommonNames(root, content, found.model)
+    return await studyOf(reading, completed, found)
+  } catch (error) {
+    if (!(error instanceof StudyError)) throw error
+    throw together([error, ...problemsOfKeys({ ...reading, content: completed }, found.model)])
+  }
 }
 
 /** What is wrong with the keys that need nothing but the model to be checked. */
-function problemsOfKeys(root: Place, content: StudyContent, model: Model): StudyError[] {
+function problemsOfKeys({ root, content, library }: Reading, model: Model): StudyError[] {
   const checks = [
     () => void readMeasure(root, content, model),
     () =>
@@ -189,13 +219,13 @@ function problemsOfKeys(root: Place, content: StudyContent, model: Model): Study
     () => void readFactors(root.at('vary'), content, model, content.design !== undefined),
     () => void readValues(root.at('opening'), content.opening, model),
   ]
-  return checks.map((check) => caught(StudyError, check)).filter((result) => result instanceof StudyError)
+  return withFiles(inputReader(library.readText, content.logs), () =>
+    checks.map((check) => caught(StudyError, check)).filter((result) => result instanceof StudyError),
+  )
 }
 
-interface Reading {
+interface Reading extends Shaped {
   readonly name: string
-  readonly source: StudySource
-  readonly root: Place
   readonly library: StudyLibrary
   readonly pointsOf: typeof makePoints
 }

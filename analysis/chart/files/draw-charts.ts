@@ -5,7 +5,7 @@
  * @module
  */
 import { once } from 'node:events'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { writeWholeFile } from '../../atomic-file.ts'
@@ -37,6 +37,7 @@ import { outdatedFiles } from '../../outdated-files.ts'
 import { checkFolder, claimFolder } from '../../write-guard.ts'
 import { CacheRecord } from '../../cache-record.ts'
 import type { ChartSources } from '../chart-sources.ts'
+import { storedText } from '../../stored-text.ts'
 
 /** Which files of a chart there are: drawings, its Vega-Lite specification, the texts of a table, and the CSV of exactly what is drawn. */
 export const chartFormats = ['svg', 'pdf', 'png', 'spec', 'tex', 'md', 'data'] as const
@@ -166,7 +167,7 @@ export function chartSources(resultsDir: string, study: StudyDescription, readQu
   const measured = hasSavedMeasurements(resultsDir)
     ? reader(measuredFile, (path) => readMeasured(path, { study }))
     : undefined
-  const networks = reader(networksFile, (path) => parseNetworks(readFileSync(path, 'utf8'), path))
+  const networks = reader(networksFile, (path) => parseNetworks(storedText(path), path))
   return {
     ...(networks && { networks }),
     ...(runs && { runs }),

@@ -3,11 +3,10 @@
  * writes `measured.csv`, but never over a user's own file of that name.
  * @module
  */
-import { readFileSync } from 'node:fs'
-import { AnalysisError, fileError } from '../../errors.ts'
+import { AnalysisError } from '../../errors.ts'
 import type { RunRecord, StudyDescription } from '../../record.ts'
 import type { SummaryRow } from '../../summary.ts'
-import { textOfFile } from '../../text-of-file.ts'
+import { storedText } from '../../stored-text.ts'
 import { csvLines } from '../csv-lines.ts'
 import { type DistributionRow, parseDistributions } from '../distributions.ts'
 import type { TableOwner } from '../factor-table.ts'
@@ -23,7 +22,7 @@ import { parseTheory, type TheoryRow } from '../theory.ts'
 
 /** The lines of a CSV file, the header first. */
 export function readLines(path: string): TableRow[] {
-  return csvLines(readText(path), path)
+  return csvLines(storedText(path), path)
 }
 
 /**
@@ -31,7 +30,7 @@ export function readLines(path: string): TableRow[] {
  * @param study Description in the manifest beside the file.
  */
 export function readRecords(path: string, study: StudyDescription): RunRecord[] {
-  return parseRecords(readText(path), path, study)
+  return parseRecords(storedText(path), path, study)
 }
 
 /**
@@ -51,35 +50,25 @@ export function readRuns(path: string, study: StudyDescription): RunRow[] {
 
 /** The rows of a `summary.csv`. */
 export function readSummary(path: string, owner?: TableOwner): SummaryRow[] {
-  return parseSummary(readText(path), path, owner)
+  return parseSummary(storedText(path), path, owner)
 }
 
 /** The samples of a `series.csv`. */
 export function readSeries(path: string, owner?: TableOwner): SeriesRow[] {
-  return parseSeries(readText(path), path, owner)
+  return parseSeries(storedText(path), path, owner)
 }
 
 /** The rows of a `theory.csv`. */
 export function readTheory(path: string, owner?: TableOwner): TheoryRow[] {
-  return parseTheory(readText(path), path, owner)
+  return parseTheory(storedText(path), path, owner)
 }
 
 /** The rows of a `distributions.csv`. */
 export function readDistributions(path: string, owner?: TableOwner): DistributionRow[] {
-  return parseDistributions(readText(path), path, owner)
+  return parseDistributions(storedText(path), path, owner)
 }
 
 /** The points of a `measured.csv`. */
 export function readMeasured(path: string, owner: TableOwner): MeasuredPoint[] {
-  return parseMeasured(readText(path), path, owner)
-}
-
-function readText(path: string): string {
-  let bytes: Buffer
-  try {
-    bytes = readFileSync(path)
-  } catch (cause) {
-    throw fileError(`Cannot read ${path}`, cause)
-  }
-  return textOfFile(bytes, (line, problem) => new AnalysisError(`${path}, line ${line}: ${problem}.`))
+  return parseMeasured(storedText(path), path, owner)
 }

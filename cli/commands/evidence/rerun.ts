@@ -52,7 +52,7 @@ function verdict({ row, folder, study }: FoundRun, again: string): void {
     process.exitCode = exitCodes.disagrees
     note(`Differs from the row in ${folder}/runs.csv, which is:\n${row}`)
   } else if (before!.id === now!.id) note(`Identical to the row in ${folder}/runs.csv.`)
-  else note(`Identical to the row in ${folder}/runs.csv, which has the older, code-dependent id: ${before!.id}.`)
+  else note(`Identical to the row in ${folder}/runs.csv, which has it under another id: ${before!.id}.`)
 }
 
 async function noteCodeChange({ spec, code, codeHash }: FoundRun): Promise<void> {

@@ -9,7 +9,7 @@ import { changedSource } from '../../../experiments/study/text/place.ts'
 import type { Model, Parameter, PlainValue } from '../../../models/framework/model/definition.ts'
 import { idleSettings, resolveParameters } from '../../../models/framework/model/resolve.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
-import { mainMetricsToWrite } from '../../terminal/main-models.ts'
+import { mainMetricsOf } from '../../terminal/main-models.ts'
 import type { SkeletonFile } from './skeleton.ts'
 import type { ParameterValues } from '../../../models/framework/parameters/parameter.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
@@ -57,7 +57,7 @@ async function studyOfModel(given: string, folder: string): Promise<string> {
   const opened = openModel(given)
   const content = { model: given, title: model.title, vary }
   const { description } = await readWhole({ ...opened, source: changedSource(opened.source, { content }) })
-  const charts = chartsOf(description, mainMetricsToWrite(description).slice(0, chartCount))
+  const charts = chartsOf(description, mainMetricsOf(description).slice(0, chartCount))
   const factors = Object.entries(vary).map(([factor, levels]) => `\n  ${factor}: ${inOneLine(levels)}`)
   return `${stringify({ model: pathFrom(folder, given), title: model.title })}
 # Parameters that differ from their defaults in all runs. "meanwhile describe" lists them with their units.

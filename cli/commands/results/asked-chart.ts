@@ -16,7 +16,6 @@ import { howToMeasure } from '../../../models/framework/metrics/percentile-hints
 import { caught, ValueProblem } from '../../../models/framework/values/value-problem.ts'
 import { mainMetricsOf } from '../../terminal/main-models.ts'
 import { didYouMean } from '../../../models/framework/values/suggest.ts'
-import { nameIn } from '../../../analysis/synonyms.ts'
 
 export interface ChartKeys {
   readonly x?: string | undefined
@@ -29,9 +28,7 @@ export interface ChartKeys {
  * The chart that the options ask for, and the line that declares it in a study.
  * @throws if it cannot be drawn from these results
  */
-export function askedChart({ manifest: { study } }: Results, given: ChartKeys): { chart: ChartSpec; line: string } {
-  const stored = (name: string): string => nameIn(study, name)
-  const keys = { ...given, x: given.x && stored(given.x), y: given.y?.map(stored), by: given.by?.map(stored) }
+export function askedChart({ manifest: { study } }: Results, keys: ChartKeys): { chart: ChartSpec; line: string } {
   checkNames(study, keys)
   const isDistribution = chartColumns(keys.kind ?? 'line').x === 'metric'
   if (isDistribution && keys.x !== undefined && keys.y !== undefined)

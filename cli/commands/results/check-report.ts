@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { checkClaims, type CheckedClaim, type CheckedPlace } from '../../../analysis/claims/check-claims.ts'
@@ -23,6 +23,7 @@ import { withRatioTerms } from '../../../experiments/study/metrics/derived-metri
 import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
 import { keysOf } from '../../../analysis/levels.ts'
 import { folderOfResults } from '../../../experiments/study/files/saved-study.ts'
+import { storedText } from '../../../analysis/stored-text.ts'
 
 /** Options as commander gives them. */
 export interface CheckOptions {
@@ -54,7 +55,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
     where,
     readClaim,
     summary,
-    existsSync(formulas) ? exactValuesIn(readFileSync(formulas, 'utf8'), formulas) : [],
+    existsSync(formulas) ? exactValuesIn(storedText(formulas), formulas) : [],
   )
   print(options.json === true ? toJson(checked) : `${claimTable(checked, claims, study)}\n\n${countLine(checked)}`)
   for (const claim of claims)

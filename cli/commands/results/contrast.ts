@@ -14,7 +14,6 @@ import { note, print } from '../../terminal/terminal.ts'
 import { openResults } from './open-results.ts'
 import { eachLevel } from '../../../analysis/levels.ts'
 import { percent, toDigits } from '../../../models/framework/values/numbers.ts'
-import { nameIn } from '../../../analysis/synonyms.ts'
 
 interface ContrastOptions {
   factor?: string
@@ -44,10 +43,9 @@ async function contrast(given: string, options: ContrastOptions): Promise<void> 
     folder,
     manifest: { study },
   } = await openResults(given)
-  const stored = (name: string): string => nameIn(study, name)
-  const factor = options.factor === undefined ? study.factors[0]?.name : stored(options.factor)
+  const factor = options.factor ?? study.factors[0]?.name
   if (factor === undefined) throw new Error(`${folder}: the study varies nothing, so there is nothing to compare.`)
-  const metrics = metricNames(study, eachLevel(study.metrics, options.metric.map(stored)))
+  const metrics = metricNames(study, eachLevel(study.metrics, options.metric))
   const baseline = levelOf(study, factor, options.baseline)
   const found = contrasts(study, readRuns(join(folder, 'runs.csv'), study), { factor, baseline, metrics })
   const others = study.factors.map(({ name }) => name).filter((name) => name !== factor)

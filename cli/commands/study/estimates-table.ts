@@ -3,7 +3,6 @@
  * It takes the first part of the estimates (`shown-estimates.ts`) in which the main metric fits some layout, and adds
  * further metrics while they fit.
  */
-import { commonNames } from '../../../analysis/synonyms.ts'
 import { namesInChart } from '../../../analysis/chart/by-key.ts'
 import type { ChartSpec } from '../../../analysis/chart/chart-spec.ts'
 import { byFactors } from '../../../analysis/chart/check-chart.ts'
@@ -81,7 +80,7 @@ export function answerOfSweep(
   if (cells.length === 0) return 'The study has no estimates.'
   const { shown, chosen } = largestTable(study, cells)
   const others = [...new Set([...rankedMetrics(study, cells), ...cells.map(({ metric }) => metric)])].filter(
-    (metric) => !shown.metrics.some((one) => (commonNames[one] ?? one) === (commonNames[metric] ?? metric)),
+    (metric) => !shown.metrics.includes(metric),
   )
   const rest = others.length > 3 ? [...others.slice(0, 2), `${others.length - 2} more metrics`] : others
   const omitted = [...(chosen ? [`Only ${chosen}.`] : []), ...(rest.length > 0 ? [`Not shown: ${list(rest)}.`] : [])]

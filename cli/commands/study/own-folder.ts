@@ -3,7 +3,6 @@ import { existsSync, realpathSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { parse } from 'yaml'
 import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
-import { holdsResults } from '../../../analysis/unlisted-results.ts'
 import { checkFolder, listOf } from '../../../analysis/write-guard.ts'
 import {
   folderOfResults,
@@ -16,6 +15,7 @@ import {
   type StudyToSave,
 } from '../../../experiments/study/files/saved-study.ts'
 import { folderName } from '../../../experiments/study/variants/overlay.ts'
+import { holdsResults } from '../../../analysis/own-files.ts'
 
 /** The words of a command line, as a shell takes them. */
 const words = /(?:'[^']*'|\\.|[^\s'\\])+/g

@@ -18,7 +18,7 @@ import type { Study } from '../../../experiments/study/study.ts'
 import type { VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
 import { assignments } from '../../options/assignments.ts'
 import { pointingToVary } from '../../options/several-levels.ts'
-import { mainMetricsToWrite } from '../../terminal/main-models.ts'
+import { mainMetricsOf } from '../../terminal/main-models.ts'
 
 interface SweepCommandOptions extends ExecutorChoice, Omit<SettingOptions, 'vary'> {
   vary: string[]
@@ -151,7 +151,7 @@ async function askedStudy(given: string, options: SweepCommandOptions, read: Set
   if (!isVaried && (ownName === undefined || Object.keys(set).length === 0)) return await asWritten()
   const { variedStudy } = await import('../../../experiments/study/files/varied-study.ts')
   const vary = assignments(options.vary, '--vary')
-  const made = await variedStudy(given, { vary, set, metrics: options.metric, mainMetrics: mainMetricsToWrite }, read)
+  const made = await variedStudy(given, { vary, set, metrics: options.metric, mainMetrics: mainMetricsOf }, read)
   // With the options that made it, or with more levels or replications, a saved study goes on in its own folder.
   const goesOn = ownName !== undefined && isSavedIn(dirname(given), made, 'extent')
   if (!goesOn && !isVaried) return await asWritten()

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, statSync, watch, type FSWatcher } from 'node:
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { matchingPaths } from '../../../experiments/inputs/measurements/files/matching-paths.ts'
-import { projectOf } from '../../../experiments/inputs/user-model/register-model.ts'
+import { sourceRootOf } from '../../../experiments/inputs/user-model/register-model.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { exitCodes, note } from '../../terminal/terminal.ts'
 import { folderOfStudy } from '../../../experiments/study/files/saved-study.ts'
@@ -35,7 +35,7 @@ export async function repeatOnChange(
   { files = [], startsAhead = false }: WatchOptions = {},
 ): Promise<void> {
   const file = resolve(findStudy(study).file)
-  const models = join(projectOf(folderOfStudy(file)), 'models')
+  const models = join(sourceRootOf(folderOfStudy(file)), 'models')
   let left = false
   process.once('SIGINT', () => {
     left = true

@@ -4,7 +4,7 @@ import { strFromU8, strToU8 } from 'fflate'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { textOfFile } from '../../../analysis/text-of-file.ts'
 import { compileModule } from '../../inputs/user-model/compile.ts'
-import { projectOf } from '../../inputs/user-model/register-model.ts'
+import { sourceRootOf } from '../../inputs/user-model/register-model.ts'
 import { packageRoot } from '../../../models/framework/package-root.ts'
 import { extractsFile } from '../../study/files/extracts.ts'
 import { openStudy } from '../../study/files/load-study.ts'
@@ -55,7 +55,7 @@ export async function sourcesOf(given: string, set: Settings = {}): Promise<Stud
     .filter((file) => file !== studyFile && existsSync(file) && !isSecretFile(relative(folder, file)))
   const unreachable = others.filter((file) => isAbsolute(file) && text.includes(file))
   const reached = others.filter((file) => !unreachable.includes(file))
-  const project = projectOf(folder)
+  const project = sourceRootOf(folder)
   const models = join(project, 'models') + sep
   const named = reached.some((file) => file.startsWith(models)) ? [project] : []
   const root = commonFolder([...named, folder, ...reached.map((file) => dirname(file))])
@@ -99,7 +99,7 @@ export function surroundingsOf(study: Study | VariantStudy): Surroundings {
 function aroundModel({ model, file }: Study): Surroundings {
   // An installed package has no lock file of its own, and a model of the user is in their project.
   const isOwn = model.program !== undefined || !existsSync(join(packageRoot, 'package-lock.json'))
-  const root = isOwn ? projectOf(folderOfStudy(file)) : packageRoot
+  const root = isOwn ? sourceRootOf(folderOfStudy(file)) : packageRoot
   const files = new Map<string, Uint8Array>()
   const contents: (readonly [string, string])[] = []
   const add = (path: string, what?: string): void => {

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { loadModel } from '../../../models/framework/catalogue/registry.ts'
 import { runCode } from '../../run/store/code-hash.ts'
-import { registerModel, projectModels } from './register-model.ts'
+import { registerModel, projectModels, projectOf } from './register-model.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-models-'))
 
@@ -24,6 +24,15 @@ describe('a model of the user', () => {
     expect([...projectModels(join(folder, 'models/shop')).keys()]).toEqual(['shop/web'])
     for (const given of ['shop/web', './models/shop/web', './models/shop/web/model.js'])
       expect((await registerModel(given, folder)).model.name).toBe('shop/web')
+  })
+
+  it('is added to the nearest package that depends on Meanwhile, or else to the folder itself', () => {
+    write('notes/a/plan.md', 'later')
+    expect(projectOf(join(folder, 'notes/a'))).toBe(join(folder, 'notes/a'))
+    write('app/package.json', '{ "devDependencies": { "meanwhile": "*" } }')
+    write('app/other/package.json', '{}')
+    write('app/other/models/plan.md', 'later')
+    expect(projectOf(join(folder, 'app/other'))).toBe(join(folder, 'app'))
   })
 
   it('is loaded as its file is now, and one that was loaded before stays what it was', async () => {

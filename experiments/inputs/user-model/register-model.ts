@@ -6,7 +6,7 @@
  * `policy-file.ts` loads policies, and `type-errors.ts` checks types. A user's model cannot take the name of a bundled one.
  * @module
  */
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import type { Claims } from '../../../models/framework/model/claims/claim.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
@@ -63,7 +63,7 @@ export async function registerModel(given: string, folder = '.', read?: FilesRea
 
 /** The models of the project in which a folder lies: `area/name` and their files, by name. */
 export function projectModels(folder = '.'): ReadonlyMap<string, string> {
-  const models = join(projectOf(folder), 'models')
+  const models = join(sourceRootOf(folder), 'models')
   const found = new Map<string, string>()
   if (models === join(packageRoot, 'models')) return found
   for (const area of foldersIn(models)) {
@@ -170,12 +170,30 @@ async function whereToImport(name: string): Promise<string> {
   return didYouMean(name, names)
 }
 
-/** The nearest folder with a package.json or a folder `models`, itself included. */
-export function projectOf(folder: string): string {
-  const start = resolve(folder)
-  for (let at = start; ; at = dirname(at)) {
-    if (existsSync(join(at, 'package.json')) || isFolder(join(at, 'models'))) return at
-    if (at === dirname(at)) return start
+/** The project that new files belong to: the nearest package that is Meanwhile or depends on it, or else the folder itself. */
+export const projectOf = (folder: string): string =>
+  nearest(folder, (at) => at === packageRoot || dependsOnMeanwhile(at)) ?? resolve(folder)
+
+/** Where the models and the code of the files in a folder are looked for. Outside a project, that may be a folder above. */
+export const sourceRootOf = (folder: string): string =>
+  nearest(folder, dependsOnMeanwhile) ??
+  nearest(folder, (at) => existsSync(join(at, 'package.json')) || isFolder(join(at, 'models'))) ??
+  resolve(folder)
+
+/** The folder itself, or the nearest one above, that passes a test. */
+function nearest(folder: string, test: (at: string) => boolean): string | undefined {
+  for (let at = resolve(folder); ; at = dirname(at)) {
+    if (test(at)) return at
+    if (at === dirname(at)) return undefined
+  }
+}
+
+function dependsOnMeanwhile(folder: string): boolean {
+  try {
+    const found = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Record<string, object | undefined>
+    return ['dependencies', 'devDependencies', 'peerDependencies'].some((key) => 'meanwhile' in (found[key] ?? {}))
+  } catch {
+    return false
   }
 }
 

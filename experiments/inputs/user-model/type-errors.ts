@@ -8,7 +8,7 @@ import { dirname, join, parse, relative, resolve } from 'node:path'
 import { CacheRecord } from '../../../analysis/cache-record.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { distRoot, packageRoot, packageVersion } from '../../../models/framework/package-root.ts'
-import { projectOf } from './register-model.ts'
+import { sourceRootOf } from './register-model.ts'
 
 /** An error of the compiler. Lines and columns count from 1. */
 export interface TypeProblem {
@@ -40,7 +40,7 @@ export async function typeErrors(
 ): Promise<TypeProblem[]> {
   const [manifest] = allAbove(folder, 'node_modules/typescript/package.json')
   const isOnlyOurs =
-    manifest === join(packageRoot, 'node_modules/typescript/package.json') && projectOf(folder) !== packageRoot
+    manifest === join(packageRoot, 'node_modules/typescript/package.json') && sourceRootOf(folder) !== packageRoot
   if (manifest === undefined || isOnlyOurs) return []
   const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { version: string }
   // The types of Meanwhile need `NoInfer`, which came with 5.4. Earlier versions would find errors in right programs.

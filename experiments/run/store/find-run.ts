@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { hasManifest, isOfVariant, type Manifest, readManifest } from '../../../analysis/manifest.ts'
@@ -10,11 +10,11 @@ import { planSettings, type RunSpec, specOf } from '../../study/design/plan.ts'
 import type { RunCode } from './code-hash.ts'
 import { modelOfResults } from './input-files.ts'
 import { recordedPoints, recordedRuns } from './recorded-runs.ts'
-import { idOfRelease } from './first-release-ids.ts'
 import { resultsFolders, savedRuns } from './saved-runs.ts'
 import { addedSince } from './stored-ids.ts'
 import { savedTables } from './tables-of-study.ts'
 import { getOrInsert } from '../../../models/framework/values/maps.ts'
+import { storedText } from '../../../analysis/stored-text.ts'
 
 /** A run found by its id. */
 export interface FoundRun {
@@ -35,7 +35,7 @@ export interface FoundRun {
 }
 
 /**
- * Finds a run by its id, or by the first digits of it. Old ids, which included a hash of the code, are found too.
+ * Finds a run by its id, or by the first digits of it. The id in a table counts too, if it is another than the present one.
  * @param roots folders that are, or hold, results folders
  * @param remedy what to do if the run is in none of them
  * @throws when there is no such run, or several
@@ -99,14 +99,14 @@ async function runsIn(folder: string, id: string, ofTables: Manifest | undefined
   const file = join(folder, 'runs.csv')
   if (manifest === undefined) return [...runs.values()]
   if (!existsSync(file)) return runs.size > 0 ? [...runs.values()] : await recordedIn(folder, manifest, isAsked)
-  const [header = '', ...rows] = readFileSync(file, 'utf8').split('\n')
+  const [header = '', ...rows] = storedText(file).split('\n')
   for (const row of rows) {
     const written = row.slice(0, row.indexOf(','))
     if (!isAsked(written) && !names.has(written)) continue
     const model = await modelOfResults(folder, manifest)
     const spec = specOfRow(model, header, row, manifest.study)
-    const known = runs.get(spec.id) ?? { spec, model, folder, study, codeHash }
-    runs.set(spec.id, { ...known, row })
+    const known = runs.get(written) ?? runs.get(spec.id) ?? { spec, model, folder, study, codeHash }
+    runs.set(known.spec.id, { ...known, spec: { ...known.spec, point: spec.point }, row })
   }
   return [...runs.values()]
 }
@@ -116,9 +116,7 @@ async function recordedIn(folder: string, manifest: Manifest, isAsked: (id: stri
   const { study, code } = manifest
   const model = await modelOfResults(folder, manifest)
   const specs = recordedRuns(model, manifest, recordedPoints(folder, manifest))
-  return specs
-    .filter((spec) => isAsked(spec.id) || isAsked(idOfRelease(spec) ?? ''))
-    .map((spec) => ({ spec, model, folder, study, codeHash: code.hash }))
+  return specs.filter((spec) => isAsked(spec.id)).map((spec) => ({ spec, model, folder, study, codeHash: code.hash }))
 }
 
 function specOfRecord(ofResults: Model, record: RunRecord): RunSpec {

@@ -19,6 +19,7 @@ import { withFreeFactors } from '../../study/factors/free-factors.ts'
 import { withPoliciesOfRuns } from '../../inputs/user-model/policy-file.ts'
 import { registerModel } from '../../inputs/user-model/register-model.ts'
 import { withFieldsOf } from '../../../models/framework/model/fields.ts'
+import { upgradedProgram } from '../../../analysis/upgrade/sources.ts'
 
 /** Folder in results that keeps the files that parameters named, and a model from outside, so that every row can be made again. */
 export const inputsFolder = 'inputs'
@@ -54,11 +55,16 @@ function linkToOtherVariant(results: string, value: string): boolean {
   return caught(Error, () => linkSync(saved, join(results, inputsFolder, value))) === undefined
 }
 
+function savedInput(folder: string, value: string): string {
+  const text = readFileSync(join(folder, value), 'utf8')
+  return modelOfProgram(value)?.startsWith('system/') ? upgradedProgram(text) : text
+}
+
 /** The program of a model from outside, as some results keep it. Its text is then at hand. */
 export function savedProgram(results: string, model: string): string | undefined {
   const folder = join(results, inputsFolder)
   const value = (existsSync(folder) ? readdirSync(folder) : []).findLast((one) => modelOfProgram(one) === model)
-  if (value !== undefined) takeFiles({ [value]: readFileSync(join(folder, value), 'utf8') })
+  if (value !== undefined) takeFiles({ [value]: savedInput(folder, value) })
   return value
 }
 
@@ -71,7 +77,7 @@ export async function modelOfResults(results: string, of: Manifest | RunRecord):
   const runs = 'design' in of ? [of.design.fixed ?? {}, ...Object.values(of.design.derived ?? {})] : [of.parameters]
   const folder = join(results, inputsFolder)
   const values = existsSync(folder) ? readdirSync(folder) : []
-  takeFiles(Object.fromEntries(values.map((value) => [value, readFileSync(join(folder, value), 'utf8')])))
+  takeFiles(Object.fromEntries(values.map((value) => [value, savedInput(folder, value)])))
   const program = savedProgram(results, name)
   const policies = runs.flatMap(Object.entries).flatMap(([key, value]) => (decidedByFile(key) ? String(value) : []))
   const isOwn = program === undefined ? !isBundled(name) : plainSystemIn(textOfValue(program)!) === undefined

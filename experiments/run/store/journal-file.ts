@@ -7,6 +7,7 @@ import type { RunRecord } from '../../../analysis/record.ts'
 import { runId } from '../../study/design/run-id.ts'
 import type { RunCode } from './code-hash.ts'
 import { type IdRule, renaming } from './id-rule.ts'
+import { upgradedHeader, upgradedRecord } from '../../../analysis/upgrade/sources.ts'
 
 /** Whose results a folder holds. */
 export interface JournalIdentity {
@@ -43,7 +44,7 @@ export type Entry =
     }
 
 /** The journal format written. Format 1 included the code in run ids; those are mapped to input-based ids. */
-const format = 2
+const format = 3
 const closingBrace = 0x7d
 /** Milliseconds of work that a power cut may cost; a killed process loses nothing that was appended. */
 const syncInterval = 1000
@@ -69,8 +70,10 @@ export class JournalFile {
    * since another version of the model may have had other parameters, and so other ids.
    */
   #asksForNames = false
-  /** Whether the file is in format 1. */
-  #idsHaveCode = false
+  /** The format of the lines read last. In a file of an earlier format, a line `{"journal":3}` precedes the new runs. */
+  #format = format
+  /** The runs before this offset are in an earlier format, and pass through the migration. */
+  #olderUntil = 0
 
   private constructor(path: string, rule?: IdRule, fd?: number) {
     this.path = path
@@ -99,8 +102,11 @@ export class JournalFile {
   }
 
   *#newsFrom(fd: number): Generator<Entry> {
-    for (const { bytes, offset, length } of completeLines(fd, this.#end)) {
+    for (const { bytes: stored, offset, length } of completeLines(fd, this.#end)) {
       this.#end = offset + length + 1
+      const isOlder = this.#format < format
+      if (isOlder) this.#olderUntil = this.#end
+      const bytes = isOlder ? upgradedLine(stored) : stored
       const mayMove = this.#rule?.moved !== undefined && (this.#rule.hasFree === true || bytes.includes('"free":['))
       const plain = mayMove || this.#asksForNames || this.#idOf !== undefined ? undefined : plainRun(bytes)
       if (plain !== undefined) {
@@ -110,10 +116,12 @@ export class JournalFile {
       const data = tryParse(bytes.toString())
       if (offset === 0) {
         refuseNewerFormat(this.path, data?.['journal'], format)
-        this.#idsHaveCode = data?.['journal'] === 1
-        if (this.#idsHaveCode) this.#idOf = (run) => runId({ ...run, added: this.#rule?.added })
-        this.#asksForNames = this.#rule !== undefined && !this.#idsHaveCode
-        yield { kind: 'header', identity: data as Partial<JournalIdentity> | undefined }
+        this.#enterFormat(Number(data?.['journal'] ?? format))
+        const identity = data as Partial<JournalIdentity> | undefined
+        yield { kind: 'header', identity: identity && this.#format < format ? upgradedHeader(identity) : identity }
+      } else if (typeof data?.['journal'] === 'number') {
+        refuseNewerFormat(this.path, data['journal'], format)
+        this.#enterFormat(data['journal'])
       } else if (typeof data?.['id'] === 'string') {
         const writtenId = data['id']
         const named = this.#nameOf(writtenId, bytes)
@@ -133,10 +141,20 @@ export class JournalFile {
         }
       } else if (isCode(data?.['code'])) {
         this.#code = data['code'].hash
-        this.#asksForNames = this.#rule !== undefined && !this.#idsHaveCode
+        this.#enterFormat(this.#format)
         yield { kind: 'code', code: data['code'] }
       } else if (Array.isArray(data?.['same'])) yield { kind: 'same', codes: data['same'] as unknown as SameCode }
     }
+  }
+
+  /** Chooses how the runs that follow get their ids. */
+  #enterFormat(found: number): void {
+    const rule = this.#rule
+    this.#format = found
+    // Only an id tells which data files a run had. Without any, the record has all inputs.
+    const isOfRecord = found === 1 || (found < format && rule !== undefined && rule.data === undefined)
+    this.#idOf = isOfRecord ? (run) => runId({ ...run, added: rule?.added }) : undefined
+    this.#asksForNames = rule !== undefined && !isOfRecord
   }
 
   #nameOf(writtenId: string, bytes: Buffer): string {
@@ -164,6 +182,10 @@ export class JournalFile {
 
   /** Saves a finished run with a single write, and before it, once, the code that made it. */
   append(record: RunRecord, code: RunCode | undefined): { offset: number; length: number } {
+    if (this.#format < format) {
+      this.#write(JSON.stringify({ journal: format }))
+      this.#enterFormat(format)
+    }
     if (code !== undefined && code.hash !== this.#code) {
       this.#write(JSON.stringify({ code }))
       this.#code = code.hash
@@ -187,7 +209,7 @@ export class JournalFile {
     } finally {
       if (this.#fd === undefined) closeSync(fd)
     }
-    return decodeRecord(buffer)
+    return decodeRecord(offset < this.#olderUntil ? upgradedLine(buffer) : buffer)
   }
 
   /** Waits until all that was appended is on the disk. */
@@ -240,6 +262,12 @@ function plainRun(bytes: Buffer): string | undefined {
 /** A part of a file name that no other process has had: such files need no locks, which network file systems do not keep well. */
 export function uniqueName(): string {
   return `${hostname().replace(/[^\w-]/g, '_')}.${process.pid}.${Date.now().toString(36)}`
+}
+
+/** A line of an earlier format, as it would be written now. */
+function upgradedLine(line: Buffer): Buffer {
+  const isRun = tryParse(line.toString())?.['parameters'] !== undefined
+  return isRun ? Buffer.from(toJson(upgradedRecord(decodeRecord(line)), 0)) : line
 }
 
 export function decodeRecord(line: Buffer): RunRecord {

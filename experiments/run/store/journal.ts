@@ -14,9 +14,8 @@ import { join } from 'node:path'
 import { deleteResults } from '../../../analysis/atomic-file.ts'
 import { commandLine, settingWords } from '../../../analysis/command-line.ts'
 import { fileError } from '../../../analysis/errors.ts'
-import { describesItself } from '../../../analysis/own-files.ts'
+import { describesItself, namesIn } from '../../../analysis/own-files.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
-import { namesIn } from '../../../analysis/unlisted-results.ts'
 import { checkFolder, claimFolder } from '../../../analysis/write-guard.ts'
 import { originName, savedStudyName } from '../../study/files/saved-study.ts'
 import type { RunCode } from './code-hash.ts'
@@ -321,12 +320,6 @@ export function firstRecords(folder: string): RunRecord[] {
     for (const entry of JournalFile.read(path).news()) if (entry.kind === 'run') return [decodeRecord(entry.bytes)]
     return []
   })
-}
-
-/** All runs in the journals of a results folder, in the order in which they were saved. */
-export function* savedRecords(folder: string): Generator<RunRecord> {
-  for (const path of journalFiles(folder))
-    for (const entry of JournalFile.read(path).news()) if (entry.kind === 'run') yield decodeRecord(entry.bytes)
 }
 
 /** The journals of a folder, its own first; none when there is no such folder. */

@@ -4,10 +4,9 @@ import { type Manifest, readManifest } from '../../../analysis/manifest.ts'
 import type { PlainValue, StudyDescription } from '../../../analysis/record.ts'
 import { missingParameters } from '../../../models/framework/model/added.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
-import { presetsOf } from '../../../models/framework/systems/parts/presets.ts'
 import { pointId } from '../../study/design/run-id.ts'
 import type { Study } from '../../study/study.ts'
-import { firstRecords, savedRecords } from './journal.ts'
+import { firstRecords } from './journal.ts'
 import type { ParameterValues } from '../../../models/framework/parameters/parameter.ts'
 
 /**
@@ -46,53 +45,6 @@ export function withStoredIds<S extends Study>(study: S, out: string | undefined
         if (!isNamed(name) && !isNewFactor(name)) added[name] ??= value
   }
   return named(study, orNothing(added))
-}
-
-/**
- * A study with the values that its presets had when the runs in a folder were saved, so that these can be resumed.
- * @param notice is told which values these are
- */
-export function withSavedPresets<S extends Study>(study: S, out: string, notice?: (text: string) => void): S {
-  const { model, description } = study
-  const likes = Object.keys(model.parameters).filter((name) => name.endsWith('.like'))
-  if (likes.length === 0) return study
-  // A study may vary its presets, and a journal keeps the runs from before a correction.
-  const latest = new Map<string, ParameterValues>()
-  for (const { model: name, parameters } of savedRecords(out))
-    if (name === model.name) for (const like of likes) latest.set(`${like}=${parameters[like]}`, parameters)
-  const changed = new Set<string>()
-  const restored = (point: ParameterValues): ParameterValues => {
-    const before = likes.flatMap((like) => {
-      const saved = latest.get(`${like}=${point[like]}`)
-      if (saved === undefined) return []
-      const values = { ...missingParameters(model, Object.keys(saved)), ...saved }
-      const { sets = {} } = presetsOf({ like: model.parameters[like]! })[String(point[like])] ?? {}
-      return Object.entries(sets).flatMap(([key, row]) => {
-        const name = like.replace(/like$/, key)
-        const { parse } = model.parameters[name]!
-        const isOld = !(name in saved) || (row!.was !== undefined && saved[name] === parse(row!.was))
-        const isOfPreset = point[name] === parse(row!.value) && description.factors.every((one) => one.name !== name)
-        if (!isOld || !isOfPreset || point[name] === values[name]) return []
-        changed.add(name)
-        return [[name, values[name]!] as const]
-      })
-    })
-    return { ...point, ...Object.fromEntries(before) }
-  }
-  const points = study.points.map(restored)
-  if (changed.size === 0) return study
-  notice?.(
-    `A preset has been corrected since the runs in ${out} were saved. With --same-code all runs keep the earlier values of ${[...changed].join(', ')}; omit --same-code to get the corrected values.`,
-  )
-  const windows = study.points.flatMap((point, i) => {
-    const window = description.windows?.[pointId(point, description.added)]
-    return window === undefined ? [] : [[pointId(points[i]!, description.added), window] as const]
-  })
-  return {
-    ...study,
-    points,
-    description: { ...description, ...(description.windows && { windows: Object.fromEntries(windows) }) },
-  }
 }
 
 /** A study as it was when its `runs.csv` with these columns was written: parameters and metrics that came later are left out. */

@@ -26,6 +26,7 @@ import { studiesIn, type VariantStudy } from '../../study/variants/read-variants
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { joinedTheory } from './joined-findings.ts'
 import { studyByKey } from '../../../analysis/chart/by-key.ts'
+import { storeAsRead } from '../../../analysis/stored-text.ts'
 
 /** As a manifest holds them, whatever the order of their keys. */
 const areEqual = (a: object, b: object): boolean => isDeepStrictEqual(fromJson(toJson(a)), fromJson(toJson(b)))
@@ -54,8 +55,11 @@ export async function adoptCharts(study: Study | VariantStudy, folder: string, i
     .find(Boolean)
   if (problem !== undefined) throw new AnalysisError(`${problem} Sweep the study again: its saved runs are reused.`)
   const manifest = { ...before, study: description, charts: charts.map(listedFiles) }
-  if (isSameStudy && !('variants' in study))
-    saveMeasurements(into, description, (await measuredOfSweep(study, folder)).points)
+  if (isSameStudy && !('variants' in study)) {
+    const { points } = await measuredOfSweep(study, folder)
+    if (points.length > 0) storeAsRead(into)
+    saveMeasurements(into, description, points)
+  }
   const maps = charts.filter(({ kind }) => kind === 'map').map(({ id }) => id)
   const mapped = isSameStudy && maps.length > 0 ? runsIn(folder, description) : []
   // The coordinates of sites may have changed, although the charts and the runs have not.
@@ -68,6 +72,7 @@ export async function adoptCharts(study: Study | VariantStudy, folder: string, i
     )
   const isReworded = !areEqual([wording ?? {}], [rest.wording ?? {}])
   if (!isReworded && areEqual([charts, figures ?? []], [rest.charts, earlier ?? []])) return areMapsNew ? maps : []
+  storeAsRead(into)
   writeChartTables(isSameStudy ? study : undefined, description, folder, into)
   writeManifest(into, manifest)
   const known = [...rest.charts, ...(earlier ?? [])]

@@ -44,7 +44,7 @@ import { saveInputs } from '../store/input-files.ts'
 import { Journal } from '../store/journal.ts'
 import { keepPreviousTables } from '../store/previous-tables.ts'
 import type { Shard } from '../store/shard.ts'
-import { withSavedPresets, withStoredIds } from '../store/stored-ids.ts'
+import { withStoredIds } from '../store/stored-ids.ts'
 import { checkRoom } from './check-room.ts'
 import { distributionsOf, type Findings, theoryInSteps } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
@@ -114,8 +114,7 @@ let loadedCode: CodeState | undefined
  */
 export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promise<SweepResult> {
   const { out, fresh = false, shard, reuse = [], merging = false } = options
-  const resumed = options.sameCode === true && !fresh ? withSavedPresets(asked, out, options.notice) : asked
-  const stored = withStoredIds(withDoubts(resumed), fresh ? undefined : out, reuse)
+  const stored = withStoredIds(withDoubts(asked), fresh ? undefined : out, reuse)
   const study = fresh ? stored : withExtension(stored, out)
   const { description } = study
   countRuns(description, study.points)

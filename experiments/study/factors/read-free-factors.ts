@@ -31,12 +31,21 @@ export function readFreeFactors(root: Place, content: StudyContent, model: Model
   return (['vary', 'fix'] as const).flatMap((key) =>
     Object.entries(content[key] ?? {}).flatMap(([name, given]) => {
       if (Object.hasOwn(model.parameters, name) || !/^[a-z]\w*$/i.test(name) || !isUsed(content, name)) return []
-      if ((Object.hasOwn(model.metrics, name) && !model.newer?.includes(name)) || reservedColumns.includes(name))
+      if (Object.hasOwn(model.metrics, name)) throw clash(root.at(key, name), 'factor', model)
+      if (reservedColumns.includes(name))
         throw root.at(key, name).keyError(`the results have a column "${name}" already; give your factor another name`)
       const factor = factorOf(name, given)
       tellOfNearMiss(root.at(key, name), factor, content, model)
       return factor
     }),
+  )
+}
+
+/** The error for a name of the study's own, which its model has for a parameter or metric. */
+export function clash(place: Place, what: string, { name, parameters }: Model): Error {
+  const kind = Object.hasOwn(parameters, place.key) ? 'parameter' : 'metric'
+  return place.keyError(
+    `your ${what} "${place.key}" has the name of the ${kind} "${place.key}" of model "${name}"; give yours another name`,
   )
 }
 
@@ -62,7 +71,7 @@ function tellOfNearMiss(
 }
 
 /** @param given what stands under `vary` or `fix` */
-export function factorOf(name: string, given: unknown): FreeFactor {
+function factorOf(name: string, given: unknown): FreeFactor {
   const levels: readonly unknown[] = rangeEnds(given) ?? [given].flat()
   const [first] = levels
   if (typeof first === 'boolean') return { name, unit: '', default: first }

@@ -15,10 +15,12 @@ import { withSettings } from '../text/with-settings.ts'
 import { findStudy, type StudyFile } from './bundled.ts'
 import { onDisk, readTextFile } from './library.ts'
 import { isModule, readModule } from './module.ts'
-import { folderOfStudy, originOf, savedStudyName, type StudyToSave } from './saved-study.ts'
+import { folderOfStudy, isOlderStudy, originOf, savedStudyName, type StudyToSave } from './saved-study.ts'
 import { StudyError } from '../text/study-error.ts'
 import { chosenVariant, hasVariants } from '../variants/overlay.ts'
 import type { VariantStudy } from '../variants/read-variants.ts'
+import { upgradedStudy } from '../../../analysis/upgrade/sources.ts'
+import { changedSource } from '../text/place.ts'
 
 /**
  * Reads a study by the path of its file (YAML, or a module whose default export is made by `defineStudy`) or by the name
@@ -83,7 +85,10 @@ export async function openStudy(nameOrFile: string, read?: FilesRead, libraryIn 
   if (originOf(file) !== undefined)
     await (await import('./hidden-origins.ts')).recallHidden(dirname(file), loadWholeStudy)
   const library = libraryIn(folderOfStudy(file), read)
-  return { name, source: isModule(file) ? await readModule(file, text, read) : new StudyText(file, text), library }
+  if (isModule(file)) return { name, source: await readModule(file, text, read), library }
+  const source = new StudyText(file, text)
+  if (!isOlderStudy(file)) return { name, source, library }
+  return { name, source: changedSource(source, { content: upgradedStudy(source.content as object) }), library }
 }
 
 /** Reads a study as it will be read once it is saved in a results folder. */

@@ -15,18 +15,26 @@ interface Origin {
   readonly name: string
   /** Where the paths in the study start, as a path from the results folder; absolute if that is on another drive. */
   readonly folder: string
+  /** That of the study beside it. Files without it have format 1. */
+  readonly format: number
 }
+
+const format = 2
 
 /** The origin of a study file; undefined unless a sweep has saved it where it is. */
 export function originOf(file: string): Origin | undefined {
   if (basename(file) !== savedStudyName) return undefined
   try {
-    const { name, folder } = JSON.parse(readFileSync(join(dirname(file), originName), 'utf8')) as Partial<Origin>
-    return typeof name === 'string' && typeof folder === 'string' ? { name, folder } : undefined
+    const origin = JSON.parse(readFileSync(join(dirname(file), originName), 'utf8')) as Origin
+    const isWhole = typeof origin.name === 'string' && typeof origin.folder === 'string'
+    return isWhole ? { ...origin, format: origin.format ?? 1 } : undefined
   } catch {
     return undefined
   }
 }
+
+/** Whether a study file was saved by an earlier release, and so has to pass through the migration. */
+export const isOlderStudy = (file: string): boolean => (originOf(file)?.format ?? format) < format
 
 /** The folder in which the relative paths of a study start. */
 export function folderOfStudy(file: string): string {
@@ -54,7 +62,7 @@ export interface StudyToSave {
 }
 
 export function saveStudy(results: string, { name, text, folder }: StudyToSave): void {
-  const origin: Origin = { name, folder: relative(results, folder).replaceAll('\\', '/') || '.' }
+  const origin: Origin = { name, folder: relative(results, folder).replaceAll('\\', '/') || '.', format }
   claimFolder(results)
   writeWholeFile(join(results, originName), `${JSON.stringify(origin)}\n`)
   if (!hasSameText(results, text)) writeWholeFile(join(results, savedStudyName), text)

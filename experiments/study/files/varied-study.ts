@@ -20,7 +20,6 @@ import { onDisk } from './library.ts'
 import { openModel, type OpenedStudy, openStudy, readWhole } from './load-study.ts'
 import { isModule } from './module.ts'
 import { folderOfStudy, type StudyToSave } from './saved-study.ts'
-import { withoutReplaced } from '../fields.ts'
 
 type Content = Readonly<Record<string, unknown>>
 
@@ -57,7 +56,7 @@ export async function variedStudy(given: string, variation: Variation, read?: Fi
     .join('-')
     .replaceAll(/[^\w-]+/g, '-')
     .slice(0, 80)}`
-  const source = await withOneName(changed(base, variation), base)
+  const source = changed(base, variation)
   const describe = async (content: Content): Promise<StudyDescription> =>
     (await readWhole({ ...base, name, source: changedSource(source, { content }) })).description
   const whole = without(source.content as Content, ofOriginal)
@@ -147,14 +146,6 @@ function changed({ source: written, folder }: Base, { vary, set, metrics }: Vari
       source.file,
     )
   return source
-}
-
-/** An option also replaces a value that the study fixes under another name of the same parameter. */
-async function withOneName(source: StudySource, { library }: Base): Promise<StudySource> {
-  const { model } = source.content as Content
-  // A model that cannot be found is reported when the study is read.
-  const found = typeof model === 'string' ? await library.findModel(model).catch(() => undefined) : undefined
-  return (found && withoutReplaced(source, found.model)) ?? source
 }
 
 /** A study with some of its variants. */

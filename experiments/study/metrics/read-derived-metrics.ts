@@ -22,7 +22,7 @@ import { numberOf } from '../expression/expression-functions.ts'
 import { labelOf } from '../factors/free-factors.ts'
 import { mentions, byClass, namesByClass } from './named-percentiles.ts'
 import type { Place } from '../text/place.ts'
-import { reservedColumns } from '../factors/read-free-factors.ts'
+import { clash, reservedColumns } from '../factors/read-free-factors.ts'
 import type { StudyContent } from '../schema/schema.ts'
 import { readEach } from '../text/study-error.ts'
 import { isArithmetic, termsOf } from './derived-metrics.ts'
@@ -57,15 +57,16 @@ export function readDerivedMetrics(
       known.set(name, writtenOut(String(given)))
   // The name of a metric means a variable only within `derive`.
   for (const name of Object.keys(model.metrics)) known.delete(name)
-  const older = Object.keys(model.parameters).filter((name) => !model.newer?.includes(name))
-  const taken = [...older, ...Object.keys({ ...content.fix, ...content.vary, ...derive }), ...reservedColumns]
+  const taken = [...Object.keys({ ...content.fix, ...content.vary, ...derive }), ...reservedColumns]
 
   const all = readEach(derivedNames(root, content, model), (name) => {
     const isOwn = Object.hasOwn(metrics, name)
     const place = root.at(isOwn ? 'metrics' : 'derive', name)
     if (isOwn && !/^[a-z]\w*(?:(?<=p\d+)\.\d\w*)?$/i.test(name))
       throw place.keyError(`"${name}" cannot be the name of a metric; expected letters and digits, such as slowdown`)
-    if (isOwn && (taken.includes(name) || metricNamed(model.metrics, name) !== undefined))
+    if (isOwn && (Object.hasOwn(model.parameters, name) || metricNamed(model.metrics, name) !== undefined))
+      throw clash(place, 'metric', model)
+    if (isOwn && taken.includes(name))
       throw place.keyError(`the study has a "${name}" already; give your metric another name`)
     if (isOwn && /_(?:low|high|flags)$/.test(name))
       throw place.keyError(`names that end like "${name}" are kept for the columns of estimates.csv; choose another`)

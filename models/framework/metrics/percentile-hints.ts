@@ -1,6 +1,7 @@
 import type { Metric, Metrics } from './metric.ts'
 import { aroundPercentile, isPercentile, metricNamed } from './percentiles.ts'
 import { suggest, whatItHas } from '../values/suggest.ts'
+import { presentNameAmong } from '../values/former-names.ts'
 
 /** A name that is meant as a percentile, however it is written: its part, what stands before and after the number, and the number. */
 const attempt =
@@ -17,6 +18,8 @@ export function percentileAdvice(metrics: Metrics, name: string): string | undef
   const number = respelt(first ?? second ?? '50')
   const subject = plain(part + before + after)
   const declared = Object.keys(metrics)
+  const present = presentNameAmong(name, declared)
+  if (present !== undefined) return `"${name}" is called "${present}" here`
   const pooled = declared.filter((one) => isPooled(metrics, one))
   const isSubject = (one: string): boolean => plain(withoutPercentile(one)) === subject
   const single = pooled.some(isSubject) ? undefined : declared.find(isSubject)

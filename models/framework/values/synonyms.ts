@@ -1,3 +1,5 @@
+import { presentNameAmong } from './former-names.ts'
+
 /**
  * Our names, each with what other products and libraries call the same parameter, choice or part. A name that several
  * parts use is prefixed with the kind of part that is meant, as in `bulkhead.size`.
@@ -127,7 +129,7 @@ export function synonymsOf(word: string): string[] {
 export function ourNameFor(given: string, candidates: readonly string[]): string | undefined {
   const part = given.slice(0, given.lastIndexOf('.') + 1)
   const ours = synonymsOf(given.slice(part.length)).map((name) => part + name.split('.').at(-1)!)
-  return ours.find((name) => candidates.includes(name))
+  return presentNameAmong(given, candidates) ?? ours.find((name) => candidates.includes(name))
 }
 
 /** The same for the keys and methods in a user's program, mostly as Python and SimPy call them. */

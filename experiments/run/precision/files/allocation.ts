@@ -4,7 +4,6 @@
  * for.
  * @module
  */
-import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { writeOrDelete } from '../../../../analysis/atomic-file.ts'
 import { fromJson, toJson } from '../../../../analysis/json.ts'
@@ -15,6 +14,7 @@ import { hasManifest, readManifest } from '../../../../analysis/manifest.ts'
 import { studiesIn, type VariantStudy, withBudget, withEach } from '../../../study/variants/read-variants.ts'
 import { joinedPoint } from '../../../../analysis/variants.ts'
 import { pointsOf } from '../../../study/design/plan.ts'
+import { storedText } from '../../../../analysis/stored-text.ts'
 
 /** File in a results folder that holds the number of replications of each design point. */
 const allocationFile = 'allocation.json'
@@ -73,7 +73,7 @@ export function withSavedWindows(study: Study, folder: string): Study {
 function readAllocation(file: string): Record<string, number> {
   let content: unknown
   try {
-    content = fromJson(readFileSync(file, 'utf8'))
+    content = fromJson(storedText(file))
   } catch (error) {
     throw new Error(`The allocation "${file}" cannot be read: ${(error as Error).message}`, { cause: error })
   }

@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 import { readRecords } from '../../../../analysis/csv/files/read-tables.ts'
-import { groupBy } from '../../../../analysis/group-by.ts'
 import { readManifest } from '../../../../analysis/manifest.ts'
 import { list } from '../../../../analysis/methods/words.ts'
 import { smallest } from '../../../../models/framework/values/extremes.ts'
@@ -65,12 +64,7 @@ export function withExtension(study: AllocatedStudy, out: string): AllocatedStud
 
 function savedExtension(out: string): Record<string, number> | undefined {
   const manifest = caught(Error, () => readManifest(out))
-  if (manifest instanceof Error) return undefined
-  if (manifest.study.extended !== undefined || !manifest.command.startsWith('meanwhile extend '))
-    return manifest.study.extended
-  // The manifests of release 1 tell it only by their command.
-  const rows = groupBy(readRecords(join(out, 'runs.csv'), manifest.study), ({ point }) => point)
-  return Object.fromEntries(Array.from(rows, ([point, { length }]) => [point, length]))
+  return manifest instanceof Error ? undefined : manifest.study.extended
 }
 
 type Runs = readonly { readonly id: string }[]

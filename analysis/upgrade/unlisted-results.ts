@@ -1,8 +1,8 @@
 /** Recognises the files of results that have no list of them: those of release 1, of a pack, and published ones. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { chartSizes, chartThemes } from './chart/paper-look.ts'
-import { beginsWith, describesItself, isFile } from './own-files.ts'
+import { chartSizes, chartThemes } from '../chart/paper-look.ts'
+import { beginsWith, holdsResults, isFile, namesIn } from '../own-files.ts'
 
 /** A header that has these columns in a row, with any separator and quotes. */
 const header = (...columns: string[]): RegExp => new RegExp(`^(.*\\W)?${columns.join('\\W+')}\\W`)
@@ -30,21 +30,6 @@ const look = `(?:^|-)(?:${['measured', ...chartThemes, ...chartSizes].join('|')}
 /** The subfolders of `charts` that `chart` writes into. */
 const lookFolder = new RegExp(`^(?:${look})+$`)
 const chartFile = /^(.+?)\.(?:svg|pdf|png|vl\.json|tex|md|csv|txt)$/
-
-/** Whether a folder has a journal or a manifest. */
-export function holdsResults(folder: string): boolean {
-  const isMark = (name: string): boolean => /^(journal|manifest)\..*json/.test(name) && describesItself(folder, name)
-  return namesIn(folder).some(isMark)
-}
-
-/** The names in a folder; none if it is not there or cannot be read. */
-export function namesIn(folder: string): string[] {
-  try {
-    return readdirSync(folder)
-  } catch {
-    return []
-  }
-}
 
 /** The paths of the files that Meanwhile has written into a results folder, judged by its manifest and their content. */
 export function recognisedFiles(folder: string): string[] {
