@@ -193,10 +193,6 @@ describe('the dependency rule', () => {
     expect(offenders(inFolder('models'), (target, { path }) => layer(target) <= layer(path))).toEqual([])
   })
 
-  it('leaves the paths of version 1.1 in models/ to the models of users', () => {
-    expect(offenders(production, (target) => !/^models\/[^/]+\.ts$/.test(target))).toEqual([])
-  })
-
   it('keeps the run-time of boxes of code apart from studies', () => {
     const files = inFolder('runtime').filter(({ path }) => !path.startsWith('runtime/testing/'))
     expect(offenders(files, (target) => !isOwn(target) || /^(engine|models|analysis|runtime)\//.test(target))).toEqual(

@@ -1,4 +1,3 @@
-// `meanwhile/strict` changes the types of a whole compilation, so each mode has a compilation of its own.
 import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
 import { packageRoot } from '../models/framework/package-root.ts'
@@ -10,10 +9,6 @@ function errorsIn(...files: string[]): string {
   return stdout + stderr
 }
 
-it('compiles valid programs without meanwhile/strict', () => {
-  expect(errorsIn('.ci/types/both.ts')).toBe('')
-})
-
-it('compiles valid programs with meanwhile/strict, and finds more mistakes', () => {
-  expect(errorsIn('.ci/types/both.ts', '.ci/types/strict.ts', 'dist/strict.d.ts')).toBe('')
+it('compiles valid programs, and finds mistakes', () => {
+  expect(errorsIn('.ci/types/valid.ts', '.ci/types/mistakes.ts')).toBe('')
 })

@@ -143,7 +143,7 @@ export const benches: Readonly<Record<string, Bench>> = {
     subject: 'the five main studies against plain programs and SimPy, warm and as whole commands',
     command: 'build/bench/simulators/studies/main.js',
   },
-  study: {
+  'whole-study': {
     subject: 'a whole study of M/M/4 from command to chart, here and with SimPy',
     command: 'build/bench/simulators/whole-study/main.js',
   },

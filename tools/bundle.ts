@@ -32,7 +32,7 @@ const programs = [
   'runtime/bundle/load-typescript.js',
   // For links to the explorer, and for models that tests add to a copy of the package.
   'experiments/study/study-link.js',
-  'models/definition.js',
+  'models/framework/model/definition.js',
   'models/*/*/{model,validation}.js',
   // Speed is measured on the code that users run. These are not packed.
   'bench/{main,core/measure}.js',

@@ -24,9 +24,11 @@ async function listModules(): Promise<void> {
   writeFileSync(join(distRoot, 'modules.json'), JSON.stringify(modules))
 }
 
-/** The text of `meanwhile/strict`, which turns on the strict types: see `IfStrict`. */
-function strictTypes(models: readonly string[]): string {
-  const rows = models.map((name) => `  '${name}': typeof import('./models/${name}/model.js').default\n`)
+/** The types of the bundled models by name, for studies that name their model. The API reference leaves them out. */
+function modelTypes(models: readonly string[]): string {
+  const rows = models.map(
+    (name) => `  /** @internal */\n  '${name}': typeof import('./models/${name}/model.js').default\n`,
+  )
   return `interface MeanwhileModels {\n${rows.join('')}}\n`
 }
 
@@ -40,6 +42,6 @@ const [[facts], bundled] = await Promise.all([indexing, bundle(), listModules()]
 copyPackageFiles(bundled)
 const names = (await listModels()).map(({ name }) => name)
 writeFileSync(sourcesFile, gzipSync(JSON.stringify(modelSources(names))))
-writeFileSync(join(distRoot, 'strict.d.ts'), strictTypes(names))
+writeFileSync(join(distRoot, 'bundled-models.d.ts'), modelTypes(names))
 // Last, because commands take the time of its file for the end of the build.
 writeFileSync(factsFile, facts as Uint8Array)

@@ -66,12 +66,16 @@ export function licences(files: readonly string[]): string {
   return Array.from(namesByText, ([text, names]) => `${names.join('\n')}\n\n${text}\n`).join(`\n${'-'.repeat(80)}\n\n`)
 }
 
+/** The types of studies need those of the bundled models, which the build writes. */
+const ofStudies = join('experiments', 'study', 'files', 'module.d.ts')
+const toBundledModels = '/// <reference path="../../../bundled-models.d.ts" />\n'
+
 /** @param bundled the files whose code is in the bundle */
 export function copyPackageFiles(bundled: readonly string[]): void {
   for (const file of publicTypes()) {
     const path = relative(buildRoot, file)
     // Beside its public types, the runtime declares internal ones that need @types/node, which a user may not have.
-    const header = path.startsWith('runtime') ? '// @ts-nocheck\n' : ''
+    const header = path.startsWith('runtime') ? '// @ts-nocheck\n' : path === ofStudies ? toBundledModels : ''
     mkdirSync(dirname(join(distRoot, path)), { recursive: true })
     writeFileSync(join(distRoot, path), header + readFileSync(file, 'utf8'))
   }

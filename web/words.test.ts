@@ -6,10 +6,10 @@ import type { Model } from '../models/framework/model/definition.ts'
 import { partKinds, system } from '../models/parts/index.ts'
 import { speedText } from './words/amounts.ts'
 import { choiceInWords, isShare, metricLabel, parameterLabel, partLabel, valueInWords } from './words.ts'
-import { metricsOfModels, parametersOfModels } from '../experiments/study/labels/of-models.ts'
+import { sharedLabels } from '../experiments/study/labels/of-models.ts'
 import { metricsOfParts, parametersOfParts } from '../experiments/study/labels/of-parts.ts'
 import { entryOfKind } from './words/labels.ts'
-import { labelsIn } from '../experiments/study/labels/table.ts'
+import { labelsIn, readLabels } from '../experiments/study/labels/table.ts'
 import { meantBy, takesShare, typedOf } from './words/values.ts'
 
 const of = (parts: System['parts']): Model => system({ name: 'system/test', title: 'Test', parts })
@@ -97,14 +97,10 @@ describe('a label', () => {
   })
 
   it('of a model is for something that the model has', () => {
-    for (const [sort, table] of [
-      ['parameters', parametersOfModels],
-      ['metrics', metricsOfModels],
-    ] as const)
-      for (const name of Object.keys(table)) {
-        const keys = new Set((name === 'any' ? models : [named(name)]).flatMap((model) => Object.keys(model[sort])))
-        expect([...labelsIn(table, name).keys()].filter((key) => !keys.has(key))).toEqual([])
-      }
+    const unknown = (labels: string, owners: Model[]): string[] =>
+      [...readLabels(labels).keys()].filter((key) => !owners.some((one) => key in one.parameters || key in one.metrics))
+    expect(models.flatMap((model) => unknown(model.labels ?? '', [model]))).toEqual([])
+    expect(Object.values(sharedLabels).flatMap((labels) => unknown(labels, models))).toEqual([])
   })
 })
 

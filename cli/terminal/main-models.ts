@@ -1,12 +1,17 @@
 import type { StudyDescription } from '../../analysis/record.ts'
+import { presentation as bittorrent } from '../../models/p2p/bittorrent/presentation.ts'
+import { presentation as chord } from '../../models/p2p/chord/presentation.ts'
+import { presentation as rpc } from '../../models/rpc/retries/presentation.ts'
+import { presentation as servers } from '../../models/servers/organisation/presentation.ts'
+import { presentation as pool } from '../../models/threads/thread-pool/presentation.ts'
 
 /** The five main models, which `list` shows first and `describe` in full, each with the metrics that `run` shows first. */
-export const mainModels: ReadonlyMap<string, readonly string[]> = new Map([
-  ['threads/thread-pool', ['throughput', 'meanLatency', 'p99Latency', 'rejection', 'coreUtilisation']],
-  ['servers/organisation', ['throughput', 'meanLatency', 'p99Latency', 'rejection', 'coreUtilisation']],
-  ['rpc/retries', ['success', 'throughput', 'meanLatency', 'p99Latency', 'transmissions', 'executions']],
-  ['p2p/chord', ['meanHops', 'meanLatency', 'p99Latency', 'failedShare', 'messages']],
-  ['p2p/bittorrent', ['meanDownload', 'p95Download', 'makespan', 'lowerBound', 'uploadUse']],
+export const mainModels: ReadonlyMap<string, readonly string[]> = new Map<string, readonly string[]>([
+  ['threads/thread-pool', pool.mainMetrics],
+  ['servers/organisation', servers.mainMetrics],
+  ['rpc/retries', rpc.mainMetrics],
+  ['p2p/chord', chord.mainMetrics],
+  ['p2p/bittorrent', bittorrent.mainMetrics],
 ])
 
 /** A sweep draws at most this many metrics unless it is told which. */

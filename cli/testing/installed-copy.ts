@@ -124,7 +124,7 @@ export function installedCopy(compiled = distRoot): InstalledCopy {
 
 /** A model that does what its `mood` says. `work` is the number of events of one run, to make it last. */
 const moody = `
-import { defineModel, choice, integer } from '../../definition.js'
+import { defineModel, choice, integer } from '../../framework/model/definition.js'
 const moods = ['fine', 'throws', 'exits', 'waits', 'negative', 'hoards', 'missing']
 export default defineModel({
   name: 'faulty/moody',

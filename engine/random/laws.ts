@@ -246,7 +246,10 @@ function poisson(mean: number): Law {
   })
 }
 
-const listed = {
+/** Factories of all distributions. Arguments with a unit (mean, scale, minimum...) fix the unit of the variates. */
+export const laws = {
+  beta,
+  boundedPareto,
   deterministic,
   empirical,
   erlang,
@@ -257,22 +260,15 @@ const listed = {
   lognormal,
   normal,
   pareto,
+  percentiles,
   poisson,
+  trace,
+  triangular,
+  truncated,
   uniform,
   weibull,
   zipf,
 } as const
-
-const later = { beta, boundedPareto, percentiles, trace, triangular, truncated } as const
-
-/**
- * Factories of all distributions. Arguments with a unit (mean, scale, minimum...) fix the unit of the variates. Newer
- * distributions are available by name but not enumerable, so programs that iterate over the keys keep working.
- */
-export const laws: typeof listed & typeof later = Object.defineProperties(
-  listed as typeof listed & typeof later,
-  Object.fromEntries(Object.entries(later).map(([name, value]) => [name, { value }])),
-)
 
 /**
  * Recorded values, given out in their order and from the first again after the last: what happened, in place of chance. Each

@@ -4,7 +4,6 @@ import type { Metrics } from '../../models/framework/metrics/metric.ts'
 import type {
   AddedMetric,
   FieldName,
-  IfStrict,
   KeyName,
   MetricName,
   NetworkParameter,
@@ -60,10 +59,7 @@ type FactorName<P, M, Key> =
   | FreeFactorName<Key>
 
 /** The results of a study that has the keys `Key`. */
-export type ResultsOf<P, M, Key = never> = IfStrict<
-  Results<MetricName<M> | FurtherMetric<P, Key>, FactorName<P, M, Key>>,
-  Results<MetricName<M>, string, FurtherMetric<P, Key>>
->
+export type ResultsOf<P, M, Key = never> = Results<MetricName<M> | FurtherMetric<P, Key>, FactorName<P, M, Key>>
 
 /** Options of `replicate`; the model supplies the defaults. */
 export interface ReplicateOptions<P extends Parameters = Parameters> extends Options {

@@ -86,7 +86,9 @@ export async function sweep<
     throw new RangeError(
       `jobs = ${jobs}: a policy that is passed as a function runs in this thread; give the path of its file.`,
     )
-  const study = await withFileWarnings(() => (typeof given === 'string' ? loadWholeStudy(given) : readObject(given)))
+  const study = await withFileWarnings(() =>
+    typeof given === 'string' ? loadWholeStudy(given) : readObject(given as StudyObject),
+  )
   const executorOf = async ({ model }: Study): Promise<Executor> =>
     jobs === 1 ? inThisThread((spec) => recordOf(async () => model, spec)) : threads(jobs)
   if ('variants' in study) return await experimentOfVariants(study, executorOf, { ...options, converters })

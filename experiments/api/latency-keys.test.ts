@@ -50,7 +50,9 @@ describe('slo', () => {
 
   it('gives the rate of lookups on a ring, however long the last ones take', async () => {
     const fix = { slo: '1000s', nodes: 64, lookups: 1000, arrivalRate: 1000 }
-    expectNear((await ask({ model: 'p2p/chord', fix }, {})).row('goodput'), 1000)
+    const { row } = await ask({ model: 'p2p/chord', fix, measure: ['goodput', 'throughput'] }, {})
+    expectNear(row('goodput'), 1000)
+    expect(row('throughput').estimate).toBe(row('goodput').estimate)
   })
 
   it('of an operation holds at all sites of a network', async () => {

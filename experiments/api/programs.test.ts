@@ -113,6 +113,7 @@ describe('a program', () => {
   })
 
   it('is told what is wrong, and may stop', async () => {
+    // @ts-expect-error
     await expect(sweep({ model: dice, vary: { side: [1] } })).rejects.toThrow('Did you mean "sides"?')
     await expect(sweep({ model: dice }, { jobs: 2 })).rejects.toThrow('a model object runs in this thread')
     const signal = AbortSignal.abort(new Error('enough'))

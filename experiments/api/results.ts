@@ -14,7 +14,6 @@ import type { PlainValue, RunRecord, StudyDescription } from '../../analysis/rec
 import type { SummaryRow } from '../../analysis/summary.ts'
 import { checkOptions, type OptionNames, type RecordedValue } from '../../engine/index.ts'
 import { howToMeasure } from '../../models/framework/metrics/percentile-hints.ts'
-import type { IfStrict } from '../../models/framework/model/names.ts'
 import { didYouMean } from '../../models/framework/values/suggest.ts'
 import { ValueProblem } from '../../models/framework/values/value-problem.ts'
 import type { MeasuredInput } from '../study/schema/measured-schema.ts'
@@ -254,14 +253,10 @@ export class Table extends Shown {
 }
 
 /**
- * The results of a sweep: runs, estimates with confidence intervals, and charts. `Further` has more names of metrics.
+ * The results of a sweep: runs, estimates with confidence intervals, and charts.
  * Only methods take them, so that one variable can hold results that differ in these names.
  */
-export class Results<
-  Metric extends string = string,
-  Factor extends string = string,
-  Further extends string = never,
-> extends Shown {
+export class Results<Metric extends string = string, Factor extends string = string> extends Shown {
   readonly description: StudyDescription
   /** All runs, ordered by design point, then by replication. */
   readonly runs: readonly RunRecord[]
@@ -299,18 +294,15 @@ export class Results<
    * @returns its row. If all runs of the point have failed, the flags say so, and reading `estimate`, `low` or `high` throws
    * @throws unless exactly one design point has these levels
    */
-  estimate(
-    metric: Metric | Further,
-    at: IfStrict<{ readonly [K in Factor]?: PlainValue }, SummaryRow['factors']> = {},
-  ): SummaryRow {
+  estimate(metric: Metric, at: { readonly [K in Factor]?: PlainValue } = {}): SummaryRow {
     const members = membersNamed(this.description, [metric, ...Object.keys(at)]).filter(
       ({ level }) => level !== undefined,
     )
     if (members.length > 0) {
       const { key } = members[0]!
-      const { [key]: wanted, ...others } = at
+      const { [key]: wanted, ...others } = at as SummaryRow['factors']
       const member = members.find(({ level }) => String(level) === String(wanted))
-      if (member !== undefined) return this.estimate(member.metric.name as Metric, others)
+      if (member !== undefined) return this.estimate(member.metric.name as Metric, others as typeof at)
       throw new Error(
         `"${metric}" has a value for each ${key}; expected { ${key}: ... } with one of ${members.map(({ level }) => level).join(', ')}.`,
       )

@@ -13,11 +13,9 @@ import { inBaseUnits, type WrittenRunLength } from './run-length/run-length.ts'
 import { windowOfReplication } from './run-length/sufficient-window.ts'
 import type { Run, RunResult } from './model/simulate.ts'
 import { simulateAndCheck } from './model/checking-run.ts'
-import type { IfStrict } from './model/names.ts'
 import type { ValueFor, WithAdded } from './model/parameter-types.ts'
 import { PassedPolicies } from './model/with-policies.ts'
 import { withFieldsOf } from './model/fields.ts'
-import type { WorkloadName } from './model/names.ts'
 
 export * from './model/definition.ts'
 export { pairs, percent, rows } from './model/claims/claim.ts'
@@ -45,10 +43,7 @@ export interface RunOptions<P extends Parameters = Parameters>
     Partial<Omit<Run, 'parameters' | 'warmUp' | 'horizon'>>,
     Partial<Pick<WrittenRunLength, 'warmUp' | 'horizon'>> {
   /** The parameters that differ from the defaults; text with units is accepted, such as `10ms`, and so is a policy. */
-  readonly parameters?: IfStrict<
-    WithAdded<RunValues<P>, P, PlainValue | undefined>,
-    RunValues<P> & { readonly [K in `network.${string}` | WorkloadName<P>]?: PlainValue | undefined }
-  >
+  readonly parameters?: WithAdded<RunValues<P>, P, PlainValue | undefined>
 }
 
 const runOptions: OptionNames<RunOptions> = {

@@ -6,7 +6,7 @@ const { exports } = JSON.parse(readFileSync(inRoot('package.json'), 'utf8'))
 // What the package exports, as the build has declared it. Each bundled model is described by its README.
 // The entry `meanwhile/strict` exports no names.
 const entryPoints = Object.values(exports).flatMap(({ types }) =>
-  types === undefined || types.includes('*') || types.endsWith('/strict.d.ts') ? [] : inRoot(types),
+  types === undefined || types.includes('*') || types.endsWith('/bundled-models.d.ts') ? [] : inRoot(types),
 )
 
 export default {

@@ -33,8 +33,7 @@ export function compilePrograms(copy: InstalledCopy, samples: readonly Sample[])
     module: 'nodenext',
     target: 'es2022',
     noPropertyAccessFromIndexSignature: true,
-    // A package cannot name itself under `types`.
-    types: ['../dist/strict.d.ts'],
+    types: [],
     rootDir: '.',
     moduleDetection: 'force',
   }

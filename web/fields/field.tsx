@@ -10,7 +10,7 @@ import type { InputHTMLAttributes } from 'preact'
 import { useEffect, useId, useMemo, useState } from 'preact/hooks'
 import type { Parameter, Parameters, PlainValue } from '../../models/framework/parameters/parameter.ts'
 import { defaultOf } from '../../models/framework/parameters/defaults.ts'
-import { inGroups } from '../../models/framework/parameters/parameter-groups.ts'
+import { type Groups, inGroups } from '../../models/framework/parameters/parameter-groups.ts'
 import { membersOf } from '../../models/framework/parameters/mix.ts'
 import { policyFileOf } from '../../models/framework/model/policy/policy.ts'
 import { Select } from '../select.tsx'
@@ -21,8 +21,8 @@ import './field.css'
 import { toDigits } from '../../models/framework/values/numbers.ts'
 
 interface FieldsProps {
-  /** The name of the model. A main model's further settings are shown in groups. */
-  readonly model?: string | undefined
+  /** The groups of the further settings. */
+  readonly declaredGroups?: Groups | undefined
   readonly parameters: Parameters
   /** What differs from the defaults. */
   readonly fix: Readonly<Record<string, PlainValue>>
@@ -36,7 +36,16 @@ interface FieldsProps {
 }
 
 /** A field for each parameter: those that matter, and the others on request. */
-export function Fields({ model = '', parameters, fix, first, labelOf, levels = {}, boundary, onChange }: FieldsProps) {
+export function Fields({
+  declaredGroups,
+  parameters,
+  fix,
+  first,
+  labelOf,
+  levels = {},
+  boundary,
+  onChange,
+}: FieldsProps) {
   const shown = [...new Set(first)].filter((name) => Object.hasOwn(parameters, name))
   const rest = Object.keys(parameters).filter((name) => !shown.includes(name) && !parameters[name]!.isDerived)
   // Thirty services have a thousand fields, which would be rendered unseen at each report of a run.
@@ -55,7 +64,7 @@ export function Fields({ model = '', parameters, fix, first, labelOf, levels = {
     />
   )
   const groups = inGroups(
-    model,
+    declaredGroups,
     rest.map((name) => [name] as const),
   ).filter(([, rows]) => rows.length > 0)
   const group = ([heading, rows]: (typeof groups)[number]) => (

@@ -200,7 +200,7 @@ function OneDesign({ given, hash, variants, links }: DesignProps) {
         </header>
         {!lesson && <AllClients setting={setting} onChange={set} />}
         <Fields
-          model={given.model}
+          declaredGroups={model.groups}
           parameters={model.parameters}
           fix={{ ...fixed, ...setting.derived, ...opened.fix, ...view.set }}
           first={mainParameters(charted, model)}

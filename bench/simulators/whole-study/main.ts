@@ -2,7 +2,7 @@ import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import { measureStudy, requireSimPy, type Took } from './measure.ts'
 
 /**
- * `npm run bench -- study [ROUNDS]`: the time from the command to the chart, of one study here and as a program for SimPy with
+ * `npm run bench -- whole-study [ROUNDS]`: the time from the command to the chart, of one study here and as a program for SimPy with
  * numpy, a pool of processes and matplotlib. Both use all cores; in each round both run, in turn. Ends with code 1 when both do not find
  * the same waits.
  */

@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { mainModels } from '../../terminal/main-models.ts'
 import { runHere } from '../../testing/run-here.ts'
-import { inGroups, parameterGroups } from '../../../models/framework/parameters/parameter-groups.ts'
+import { inGroups } from '../../../models/framework/parameters/parameter-groups.ts'
+import { loadModel } from '../../../models/framework/catalogue/registry.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-describe-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -78,14 +79,16 @@ it('lists one screen in a terminal, unless it is asked for more', async () => {
 it.each([...mainModels.keys()])('shows the parameters of %s in groups, each once', async (name) => {
   const { out } = await runHere('describe', name)
   const shown = out.split('\nMetric ')[0]!.match(/^[a-z]\w*(?= )/gm)!
-  const grouped = Object.values(parameterGroups[name]!).join(' ').split(' ')
+  const grouped = Object.values((await loadModel(name)).groups!)
+    .join(' ')
+    .split(' ')
   expect(out).toMatch(/\n\nMain parameters +Default +Meaning\n/)
   expect(shown.slice(0, grouped.length)).toEqual(grouped)
   expect(new Set(shown).size).toBe(shown.length)
 })
 
 it('shows a parameter that no group names', () =>
-  expect(inGroups('p2p/chord', [['new'], ['nodes']]).at(-1)).toEqual(['Other parameters', [['new']]]))
+  expect(inGroups({ Main: 'nodes' }, [['new'], ['nodes']]).at(-1)).toEqual(['Other parameters', [['new']]]))
 
 it('has a column of closed forms only where a metric has one', async () => {
   expect((await runHere('describe', 'queueing/mmc')).out).toMatch(/^Metric +Unit +Closed form +Meaning$/m)

@@ -139,7 +139,7 @@ console.log(results.csv('estimates'))
     "target": "es2022",
     "lib": ["es2023", "esnext.disposable"],
     "module": "nodenext",
-    "types": ["node", "meanwhile/strict"],
+    "types": ["node"],
     "strict": true,
     "noPropertyAccessFromIndexSignature": true,
     "noEmit": true,

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { loadModel } from '../../../models/framework/catalogue/registry.ts'
 import { mainModels } from '../../terminal/main-models.ts'
 import { runHere } from '../../testing/run-here.ts'
-import { specialMetrics } from './shown-metrics.ts'
 
 const short = '--warm-up 0s --horizon 2s --replications 3 --jobs 1'.split(' ')
 const words = ['run', 'rpc/retries', ...short]
@@ -63,8 +62,7 @@ it('keeps the row of the requests in flight under overload', async () => {
 })
 
 it.each([...mainModels])('names only metrics and parameters that %s has', async (name, first) => {
-  const { metrics, parameters } = await loadModel(name)
-  const special = specialMetrics[name] ?? {}
+  const { metrics, parameters, specialMetrics: special = {} } = await loadModel(name)
   expect(Object.keys(metrics)).toEqual(expect.arrayContaining([...first, ...Object.keys(special)]))
   expect(Object.keys(parameters)).toEqual(expect.arrayContaining(Object.values(special).flat()))
 })

@@ -2,24 +2,13 @@
 import { isCutOff } from '../../../analysis/doubts.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { SingleRunStudy } from '../../../experiments/study/run-settings/single-run.ts'
-import { mainModels } from '../../terminal/main-models.ts'
 import { declaredName } from '../../../analysis/levels.ts'
 
 /** The metrics that matter most, in order: those that the study measures, then those that the clients see. */
 export function mainMetrics({ model, measure, listed = [] }: SingleRunStudy): string[] {
   const goodputs = Object.keys(model.metrics).filter((name) => model.metrics[name]!.withinSlo)
-  const seen = mainModels.get(model.name) ?? model.seenByClients ?? []
+  const seen = model.mainMetrics ?? model.seenByClients ?? []
   return measure === undefined ? [...listed, ...seen, ...goodputs] : []
-}
-
-/** Metrics for a special purpose, by model, each with the parameters that put it to use. */
-export const specialMetrics: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
-  'rpc/retries': {
-    increase: [],
-    sliceRequests: ['sliceStart', 'sliceLength'],
-    sliceGoodput: ['sliceStart', 'sliceLength'],
-  },
-  'p2p/chord': { shareAtHops: ['countedHops'] },
 }
 
 /** Metrics of a model or part that equal another one, unless the setting has what tells them apart. */
@@ -50,7 +39,7 @@ function isUsualBacklog({ metric, flags }: SummaryRow, all: readonly SummaryRow[
  */
 export function isRedundant({ model, values }: SingleRunStudy, row: SummaryRow, all: readonly SummaryRow[]): boolean {
   if (isUsualBacklog(row, all)) return true
-  const uses = specialMetrics[model.name]?.[row.metric]
+  const uses = model.specialMetrics?.[row.metric]
   if (Array.isArray(uses)) return uses.every((name) => values[name] === model.parameters[name]!.default)
   // Other metrics with levels can have hundreds of rows.
   const { by } = model.metrics[declaredName(row.metric)] ?? {}

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { installedCopy, type InstalledCopy } from '../../testing/installed-copy.ts'
 
 const model = `
-import { defineModel, file } from '../../definition.js'
+import { defineModel, file } from '../../framework/model/definition.js'
 export default defineModel({
   name: 'own/log',
   title: 'Work of a log',

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url'
 import type { Metrics } from '../../../models/framework/metrics/metric.ts'
 import type { Model } from '../../../models/framework/model/declaration.ts'
 import type { Parameter, Parameters, PlainValue } from '../../../models/framework/parameters/parameter.ts'
-import type { AddedMetric, IfStrict, MetricName, OfBundled } from '../../../models/framework/model/names.ts'
+import type { AddedMetric, MetricName, OfBundled } from '../../../models/framework/model/names.ts'
 import type { ValueFor, WithAdded } from '../../../models/framework/model/parameter-types.ts'
 import { withNamedPolicies } from '../study-object.ts'
 import { importProgram } from '../../../models/framework/user-code/import-program.ts'
@@ -72,9 +72,7 @@ type Levels<P> = Parameter extends P
 /** The keys of a study that name the parameters `P`, or the free factors `Free`. */
 type ParameterKeys<P, Free extends string> = {
   readonly fix?: WithAdded<{ readonly [K in keyof P]?: ValueFor<P[K], FixedValue> }, P, FixedValue, Free> | undefined
-  vary?:
-    | IfStrict<WithAdded<{ readonly [K in keyof P]?: Levels<P[K]> }, P, unknown, Free>, StudyInput['vary']>
-    | undefined
+  vary?: WithAdded<{ readonly [K in keyof P]?: Levels<P[K]> }, P, unknown, Free> | undefined
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * English labels for parameters and metrics, such as "Success rate" for `clients.success`. The explorer shows them,
  * and `of-study.ts` puts them into the description of a study, for its charts.
- * A label comes from a table (`of-parts.ts`, `of-models.ts`, in the format of `table.ts`), or else from the name itself
+ * A label comes from the model's `labels` or a table (`of-models.ts`, `of-parts.ts`), or else from the name itself
  * (`of-names.ts`). Equal labels within a model are told apart, in a system by the name of the part.
  * @module
  */
@@ -11,10 +11,10 @@ import { groupBy } from '../../../analysis/group-by.ts'
 import { isCodeKind } from '../../../models/framework/model/description.ts'
 import { metricNamed } from '../../../models/framework/metrics/percentiles.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
-import { metricsOfModels, parametersOfModels } from './of-models.ts'
+import { sharedLabels } from './of-models.ts'
 import { labelOfName, nameInWords } from './of-names.ts'
 import { metricsOfParts, parametersOfParts } from './of-parts.ts'
-import { labelsIn } from './table.ts'
+import { labelsIn, readLabels } from './table.ts'
 
 /** How a parameter or metric is called. */
 export interface Label {
@@ -31,7 +31,6 @@ export interface Label {
 export type Sort = 'parameters' | 'metrics'
 
 const ofParts = { parameters: parametersOfParts, metrics: metricsOfParts }
-const ofModels = { parameters: parametersOfModels, metrics: metricsOfModels }
 
 /** `Success rate (shoppers)`. */
 export const withAbout = (words: string, about: readonly string[]): string =>
@@ -144,13 +143,9 @@ function ofOperation({ operations = {} }: Model, name: string): string | undefin
   return key === 'messages' ? `Messages per ${words}` : undefined
 }
 
-const areaOf = (model: string): string => model.split('/')[0]!
-const bundledAreas = new Set(Object.keys({ ...parametersOfModels, ...metricsOfModels }).map(areaOf))
-
 function ofModel(model: Model, sort: Sort, name: string, unit: string): Label {
   // In a user's model, a name such as `alpha` may mean anything.
-  const table = model.program === undefined && bundledAreas.has(areaOf(model.name)) ? ofModels[sort] : {}
-  const inTable = labelsIn(table, model.name).get(name) ?? labelsIn(table, 'any').get(name)
+  const inTable = model.labels && (readLabels(model.labels).get(name) ?? readLabels(sharedLabels[sort]).get(name))
   const entry = inTable ?? (sort === 'metrics' ? ofOperation(model, name) : undefined) ?? labelOfName(name, unit)
   const [words = '', pattern] = entry.split('|')
   return { words, about: [], pattern }

@@ -42,14 +42,6 @@ export const tokenParameters = {
   maxOutputTokens: count('unlimited', 'tokens', 'The max_tokens of a request: an LLM cuts its answer there.'),
 }
 
-/** The values at which requests state no tokens, for `added`. */
-export const withoutTokens = {
-  promptTokens: 'none',
-  outputTokens: 'none',
-  prefixTokens: 0,
-  maxOutputTokens: 'unlimited',
-} as const
-
 const hasPrompt = { promptTokens: { not: 'none' } } as const
 
 /** For `dependsOn`: a request without a prompt states no other tokens either. */

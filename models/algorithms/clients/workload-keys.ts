@@ -36,9 +36,6 @@ export const classParameters = (
   byClass: byClass(keys),
 })
 
-/** The values of `classParameters` under which a model is as it was without them. */
-export const withoutClasses = { class: 'none', byClass: 'none' } as const
-
 /** What is wrong with the classes of a workload; undefined if nothing is. */
 export function classProblem(p: WorkloadSettings): string | undefined {
   const names = p.class.map(({ name }) => name)
@@ -124,9 +121,6 @@ export const unboundedTimes = [
   'meanSlowdownByClass',
   'p99SlowdownByClass',
 ] as const
-
-/** The names that a model gains with a workload's classes: see `Model.newer`. */
-export const classNames = [...Object.keys(withoutClasses), ...Object.keys(classMetrics)]
 
 /** Whether the load is constant and all requests are alike, as closed forms assume. */
 export const isUniform = (p: Partial<WorkloadSettings>): boolean => !hasVarying(p) && !p.byClass?.size

@@ -62,9 +62,6 @@ export const messageParameters = {
   departure: choice(['silent', 'graceful'], 'On a network: whether a node that leaves tells its neighbours.'),
 }
 
-/** Their values in runs from before they were added. */
-export const messageDefaults = { attempts: 1, deadline: 10, departure: 'silent' }
-
 /** What the messages of an overlay depend on. */
 export type MessageParameters = Resolved<typeof messageParameters> &
   Pick<RunningParameters, 'headerBytes' | 'entryBytes'> & { readonly timeout: number }

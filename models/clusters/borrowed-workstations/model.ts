@@ -7,6 +7,7 @@ export default defineModel({
   name: 'clusters/borrowed-workstations',
   title: 'Cycle stealing: jobs on idle workstations',
   source: 'Litzkow, Livny, Mutka, Condor: a hunter of idle workstations, ICDCS 1988',
+  labels: `work: Job length; ownerReturns: Return rate of the owner; ownerStays: Stay of the owner`,
   parameters,
   dependsOn,
   metrics: {

@@ -18,6 +18,8 @@ export default defineModel({
   name: 'clusters/dispatch',
   title: 'Load balancing policies in a server cluster',
   source: 'Pai et al., Locality-aware request distribution in cluster-based network servers, ASPLOS 1998',
+  labels: `policy: Balancing policy; rate: Requests per second; tLow: LARD low threshold; tHigh: LARD high threshold
+    busiest: Utilisation of the busiest server`,
   parameters,
   dependsOn,
   metrics: {

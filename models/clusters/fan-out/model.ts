@@ -8,6 +8,8 @@ export default defineModel({
   name: 'clusters/fan-out',
   title: 'Fan-out and tail latency',
   source: 'Dean and Barroso, The tail at scale, Communications of the ACM 56(2), 2013',
+  labels: `leaves: Leaf servers; hedgeAfter: Hedging delay; needed: Replies needed; slowFrom: Slow query threshold
+    slow: Share of slow queries; extraRequests: Hedged requests per leaf request`,
   parameters,
   metrics: {
     meanTime: { unit: 's', doc: 'Mean response time of a query.' },

@@ -10,6 +10,7 @@ export default defineModel({
   name: 'clusters/harvest-and-yield',
   title: 'Harvest and yield: graceful degradation under failures and overload',
   source: 'Brewer, Lessons from giant-scale services, IEEE Internet Computing 5(4), 2001',
+  labels: `layout: Data layout; dead: Nodes down; dqPerNode: DQ per node; cost: DQ per query`,
   parameters,
   dependsOn: { queueBound: { admission: { not: 'none' } }, upgradeTime: { upgrade: { not: 'none' } } },
   metrics: {

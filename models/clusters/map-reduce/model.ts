@@ -8,6 +8,8 @@ export default defineModel({
   name: 'clusters/map-reduce',
   title: 'Stragglers in a MapReduce job',
   source: 'Dean and Ghemawat, MapReduce: simplified data processing on large clusters, OSDI 2004',
+  labels: `backup: Backup tasks; slowFraction: Share of stragglers; slowFactor: Slowdown of stragglers
+    copies: Backup tasks`,
   parameters,
   dependsOn,
   metrics: {

@@ -90,6 +90,8 @@ export default defineModel({
   name: 'clusters/slice-bandwidth',
   title: 'Bandwidth limits of a PlanetLab slice (tenant)',
   source: 'PlanetLab node manager, bwmon.py, 2007: caps, daily budget and threshold',
+  labels: `threshold: Throttling threshold; wants: Bandwidth demand; dailyBytes: Daily quota; link: Link bandwidth
+    cappedRate: Throttled rate; cappedAfter: Time until throttling`,
   parameters,
   eachFor: { otherWeights: 'others' },
   metrics: {

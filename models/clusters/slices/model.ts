@@ -8,8 +8,9 @@ export default defineModel({
   name: 'clusters/slices',
   title: 'CPU sharing among PlanetLab slices (tenants)',
   source: 'Bavier et al., Operating system support for planetary-scale network services, NSDI 2004',
+  labels: `active: Share of active slices; processes: Processes per neighbour; scheduler: CPU sharing
+    slowest: Slowdown of a parallel task; slowdown: Slowdown of a subtask; wait: Wake-up delay; share: CPU share`,
   parameters,
-  newer: ['p99Slowdown'],
   metrics: {
     slowdown: {
       unit: '1',

@@ -8,6 +8,7 @@ export default defineModel({
   name: 'clusters/task-graph',
   title: 'List scheduling of a task graph (DAG)',
   source: 'Graham, Bounds on multiprocessing timing anomalies, SIAM Journal on Applied Mathematics 17(2), 1969',
+  labels: `graph: Task graph; idle: Share of idle time`,
   parameters,
   dependsOn,
   metrics: {

@@ -9,6 +9,7 @@ export default defineModel({
   name: 'clusters/tiers',
   title: 'Web application on one, two or three tiers',
   source: 'Gunther, Analyzing Computer System Performance with Perl::PDQ (2nd ed. 2011): the e-business example',
+  labels: `holds: Blocking calls; waitingThreads: Blocked threads`,
   parameters,
   metrics: {
     throughput: { unit: '1/s', best: 'largest', doc: 'Number of requests completed per second, X.' },

@@ -12,6 +12,7 @@ export default defineModel({
   name: 'clusters/work-stealing',
   title: 'Work stealing',
   source: 'Mitzenmacher, Analyses of load stealing models based on differential equations, SPAA 1998',
+  labels: `attempts: Steal attempts; load: Load per machine; steals: Steals per task`,
   parameters,
   dependsOn: { stealFrom: { attempts: { not: 0 } }, stealTime: { attempts: { not: 0 } } },
   metrics: {

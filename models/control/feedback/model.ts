@@ -10,6 +10,8 @@ export default defineModel({
   title: 'A feedback loop that adds and removes servers',
   source:
     'Hellerstein, Diao, Parekh and Tilbury, Feedback Control of Computing Systems (2004); Kubernetes documentation, Horizontal Pod Autoscaling',
+  labels: `startUp: Start-up time; min: Minimum servers; max: Maximum servers; start: Initial servers
+    sample: Sampling interval; growth: Growth of the oscillation; settling: Settling time`,
   parameters,
   dependsOn,
   metrics: {

@@ -16,6 +16,7 @@ export default defineModel({
   name: 'coordination/clocks',
   title: 'Clock drift and synchronisation (Cristian, NTP, Berkeley)',
   source: 'Cristian, Probabilistic clock synchronization, Distributed Computing 3, 1989',
+  labels: `resync: Synchronisation interval`,
   parameters,
   dependsOn,
   metrics: {

@@ -67,6 +67,7 @@ export default defineModel({
   name: 'coordination/concurrency',
   title: 'Concurrency control: locking, optimistic or timestamp ordering',
   source: 'Agrawal, Carey and Livny, Concurrency control performance modeling, ACM TODS 12(4), 1987',
+  labels: `units: Hardware units; control: Concurrency control; multiprogramming: Concurrent transactions`,
   parameters,
   dependsOn: { writeLocks: { control: 'locking' }, restartDelay: { control: { not: 'none' } } },
   metrics: {

@@ -9,6 +9,8 @@ export default defineModel({
   name: 'coordination/failure-detection',
   title: 'Heartbeat failure detectors: detection time and false alarms',
   source: 'Chen, Toueg and Aguilera, On the quality of service of failure detectors, IEEE Trans. Computers 51(5), 2002',
+  labels: `misses: Missed heartbeats; threshold: Phi threshold; interval: Heartbeat interval
+    detection: Detection time; alarmRate: False alarms per second; alarms: False alarms per heartbeat`,
   parameters,
   dependsOn,
   metrics: {

@@ -16,6 +16,8 @@ export default defineModel({
   name: 'coordination/logical-clocks',
   title: 'Causal order under physical, Lamport and vector clocks',
   source: 'Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 21(7), 1978',
+  labels: `stamps: Timestamps|# timestamps; offset: Clock offset; early: Messages received before sent
+    wrongOrder: Misordered causal pairs`,
   parameters,
   metrics: {
     early: {

@@ -17,6 +17,8 @@ export default defineModel({
   name: 'coordination/lost-updates',
   title: 'Lost updates and wrong totals',
   source: 'Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems (1987), chapter 1',
+  labels: `compute: Transaction length; control: Concurrency control; surviving: Share of surviving updates
+    wrongTotals: Share of wrong totals`,
   parameters,
   dependsOn,
   metrics: {

@@ -9,8 +9,9 @@ export default defineModel({
   name: 'coordination/raft-election',
   title: 'Leader election in Raft',
   source: 'Ongaro and Ousterhout, In search of an understandable consensus algorithm, USENIX ATC 2014',
+  labels: `minTimeout: Shortest time-out; maxTimeout: Longest time-out; heartbeat: Heartbeat interval
+    crashAfter: Time until a leader crashes; splitShare: Share of split votes`,
   parameters,
-  added: { messageSize: 100 },
   network: { roles: { servers: 'servers' }, optional: true, replaces: { delay: 'latency' }, only: ['messageSize'] },
   metrics: {
     meanDowntime: { unit: 's', doc: 'Mean length of an outage: a period in which no majority follows a live leader.' },

@@ -6,6 +6,7 @@ export default defineModel({
   name: 'coordination/redundancy',
   title: 'Availability of k-out-of-n redundancy',
   source: 'Gray, Why do computers stop and what can be done about it?, Tandem Technical Report 85.7, 1985',
+  labels: `needed: Machines needed; unavailable: Unavailability; mttf: Mean time to failure`,
   parameters: {
     machines: count(3, 'machines', 'Number of redundant machines, such as replicas, n.', { max: 1000 }),
     needed: count(2, 'machines', 'Number of machines that must be up for the system to be available, k.'),

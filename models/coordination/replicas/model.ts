@@ -12,6 +12,9 @@ export default defineModel({
   name: 'coordination/replicas',
   title: 'Replica quorums: availability, staleness and latency',
   source: 'Gifford, Weighted voting for replicated data, SOSP 1979',
+  labels: `quorum: Quorum rule; reads: Read quorum; writes: Write quorum; asks: Replicas asked
+    unwritable: Share of failed writes; unreadable: Share of failed reads; writeTime: Write latency
+    readTime: Read latency`,
   parameters,
   dependsOn: { reads: { quorum: 'chosen' }, writes: { quorum: 'chosen' }, pause: { attempts: { not: 1 } } },
   metrics: {

@@ -9,6 +9,8 @@ export default defineModel({
   name: 'coordination/scalability',
   title: 'Universal Scalability Law (USL): contention and coherency',
   source: 'Gunther, Guerrilla Capacity Planning (2007), chapter 4: the universal scalability law',
+  labels: `pace: Pace of the processors; medium: Interconnect; rate: Throughput of one processor
+    measured: Measured throughput`,
   parameters,
   dependsOn,
   metrics: {

@@ -9,6 +9,7 @@ export default defineModel({
   name: 'coordination/stale-reads',
   title: 'Stale reads with partial quorums',
   source: 'Bailis et al., Probabilistically bounded staleness for practical partial quorums, PVLDB 5(8), 2012',
+  labels: `delays: Measured delays; after: Time from write to read; reads: Read quorum; writes: Write quorum`,
   parameters: {
     delays: choice(
       ['lnkd-disk', 'lnkd-ssd', 'ymmr', 'wan'],

@@ -5,7 +5,7 @@ import { hasServiceKeys } from '../model/has-services.ts'
 import { drawSystem, listSystem } from '../systems/parts/drawing.ts'
 import { otherPercentiles } from '../metrics/percentile-hints.ts'
 import { formatQuantity } from '../values/quantity.ts'
-import { expectation, parameterRows, underCommonNames } from './readme.ts'
+import { expectation, parameterRows, ownOf } from './readme.ts'
 import { presetsOf } from '../systems/parts/presets.ts'
 
 /** What is known about a model without running it, as plain data. */
@@ -16,9 +16,10 @@ export interface ModelFacts {
   readonly system?: string
   /** Name, default, what is accepted, meaning. */
   readonly parameters: readonly string[][]
+  readonly groups?: Model['groups']
   /** The parameters that take a policy. */
   readonly policies: readonly string[]
-  /** Present if it has presets: their names, and the parameters that it has gained for them. */
+  /** Present if it has presets: their names, and the parameters that only they need. */
   readonly presets?: { readonly names: readonly string[]; readonly parameters: readonly string[] }
   /** Present if it can run on a network: its kinds of host. */
   readonly roles?: readonly string[]
@@ -46,7 +47,7 @@ export interface ClaimFacts {
 export const takingPolicies = ({ parameters }: Pick<Model, 'parameters'>): string[] =>
   Object.keys(parameters).filter((name) => parameters[name]!.decision !== undefined && !parameters[name]!.inherits)
 
-function presetFacts({ parameters, added = {} }: Model): Pick<ModelFacts, 'presets'> {
+function presetFacts({ parameters, groups }: Model): Pick<ModelFacts, 'presets'> {
   const presets = presetsOf(parameters)
   const used = Object.values(presets).flatMap(({ sets, options = {} }) => [
     ...Object.keys(sets),
@@ -54,8 +55,11 @@ function presetFacts({ parameters, added = {} }: Model): Pick<ModelFacts, 'prese
       .join(' ')
       .match(/\w+(?=:)/g) ?? []),
   ])
-  const gained = Object.keys(added).filter((name) => name === 'like' || used.includes(name))
-  return used.length === 0 ? {} : { presets: { names: Object.keys(presets), parameters: gained } }
+  const grouped = groups === undefined ? used : Object.values(groups).join(' ').split(' ')
+  const own = Object.keys(parameters).filter(
+    (name) => name === 'like' || (used.includes(name) && !grouped.includes(name)),
+  )
+  return used.length === 0 ? {} : { presets: { names: Object.keys(presets), parameters: own } }
 }
 
 /** @param run how long it runs, where that is not the model's own */
@@ -71,13 +75,14 @@ export function factsOf(model: Model, claims: Claims, run: Model['run'] = model.
       system: (hasServiceKeys(model) ? listSystem : drawSystem)(model.system, model.parameters),
     }),
     parameters: parameterRows(model),
+    ...(model.groups && { groups: model.groups }),
     policies: takingPolicies(model),
     ...presetFacts(model),
     ...(model.network && model.system === undefined && { roles: Object.keys(model.network.roles) }),
     ...(model.network?.defaults && {
       networkDefaults: Object.entries(model.network.defaults).map(([key, value]) => `network.${key}=${value}`),
     }),
-    metrics: underCommonNames(model, metrics).map(([name, { unit, by, doc }]) => [
+    metrics: ownOf(model, metrics).map(([name, { unit, by, doc }]) => [
       name,
       by === undefined ? unit : `${unit}, by ${by}`,
       controls.includes(name) ? 'yes, control' : Object.hasOwn(theory, name) ? 'yes' : '-',

@@ -84,27 +84,9 @@ export async function updateReadmes(): Promise<string[]> {
 export const ownOf = <T>({ network }: Pick<Model, 'network'>, all: Readonly<Record<string, T>>): [string, T][] =>
   Object.entries(all).filter(([name]) => network === undefined || !name.startsWith('network.'))
 
-type Named = Pick<Model, 'network' | 'commonNames'>
-
-/** Parameters or metrics under their common names, each with a sentence on its other name. */
-export function underCommonNames<T extends { readonly doc: string }>(
-  model: Named,
-  all: Readonly<Record<string, T>>,
-): [string, T][] {
-  const { commonNames = {} } = model
-  const replacing = Object.keys(commonNames).flatMap((name) => (Object.hasOwn(all, name) ? commonNames[name]! : []))
-  return ownOf(model, all)
-    .filter(([name]) => !replacing.includes(name))
-    .map(([name, one]) =>
-      Object.hasOwn(commonNames, name)
-        ? [commonNames[name]!, { ...one, doc: `${one.doc} It is also called ${name}.` }]
-        : [name, one],
-    )
-}
-
 /** Name, default, what is accepted and meaning of each parameter. */
-export function parameterRows(model: Named & Pick<Model, 'parameters'>): string[][] {
-  const named = underCommonNames(model, model.parameters)
+export function parameterRows(model: Pick<Model, 'network' | 'parameters'>): string[][] {
+  const named = ownOf(model, model.parameters)
   return named.map(([name, one]) => [name, one.format(one.default), one.expects, one.doc])
 }
 
@@ -114,7 +96,7 @@ function parameterTable(model: Model): string {
 }
 
 function metricTable(model: Model): string {
-  const rows = underCommonNames(model, model.metrics).map(([name, { unit, by, doc }]) => [
+  const rows = ownOf(model, model.metrics).map(([name, { unit, by, doc }]) => [
     `\`${name}\``,
     by === undefined ? unit : `${unit}, by ${by}`,
     Object.hasOwn(model.theory ?? {}, name) ? 'yes' : '',

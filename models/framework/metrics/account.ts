@@ -267,9 +267,13 @@ export class RequestAccount {
 
   /** @internal Requests per second that have succeeded within the latency objective; undefined if no time has passed. */
   get goodput(): number | undefined {
+    return this.slo && this.perSecond(this.judges.reduce((sum, { slo }) => sum + slo!.met.count, 0))
+  }
+
+  /** @internal The rate of a number of its requests; undefined if no time has passed. */
+  perSecond(count: number): number | undefined {
     const time = (this.options.drains ? this.latest : this.sim.now) - this.start.time
-    if (this.slo === undefined || !(time > 0)) return undefined
-    return this.judges.reduce((sum, { slo }) => sum + slo!.met.count, 0) / time
+    return time > 0 ? count / time : undefined
   }
 
   /** @internal Declares that other observations are its latencies too, and returns them. */

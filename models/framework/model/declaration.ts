@@ -2,6 +2,7 @@
  * What a model declares. `description.ts` (a system as data) and `load.ts` (flows and overloads) are in this folder because
  * `Model` refers to them. The code that builds and analyses systems is in `models/framework/systems/`.
  */
+import type { Groups } from '../parameters/parameter-groups.ts'
 import type { Quantiles, Simulation } from '../../../engine/index.ts'
 import type { ByLevel } from '../metrics/levels.ts'
 import type { NetworkUse } from '../network/keys.ts'
@@ -129,6 +130,14 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
    */
   readonly commonNames?: Readonly<Record<string, string>>
   readonly metrics: M
+  /** @internal What people call the parameters and metrics whose names do not speak for themselves: `cpu: CPU time; work: Job length`. */
+  readonly labels?: string
+  /** @internal The groups in which `describe` and the explorer show its parameters. */
+  readonly groups?: Groups
+  /** @internal The metrics that answer most questions, which `run` shows first. Default: `seenByClients`. */
+  readonly mainMetrics?: readonly string[]
+  /** @internal Metrics for a special purpose, which `run` shows once one of the listed parameters is set. */
+  readonly specialMetrics?: Readonly<Record<string, readonly string[]>>
   /** The metrics that a gate judges unless the user names others. Default: all that have a direction. */
   readonly seenByClients?: readonly (keyof M & string)[]
   /** Parameters that have an effect only with certain other settings; setting one without them gives a warning. */

@@ -1,7 +1,6 @@
 import type { FaultList } from '../parameters/faults/part-faults.ts'
 import type { PlainValue } from '../parameters/parameter.ts'
 import type { RunLength } from '../run-length/run-length.ts'
-import type { IfStrict } from './names.ts'
 
 /** A call in a system: the name of a part, optionally with a repeat count and the fraction of jobs that make it. */
 export type CallOf =
@@ -43,8 +42,7 @@ export interface PartOf {
   readonly calls?: StepOf | readonly StepOf[]
   readonly together?: boolean
   /** A number, or one for each copy of each part that calls it. */
-  // oxlint-disable-next-line typescript/no-explicit-any -- Released programs both write the word and compute with the number.
-  readonly copies?: IfStrict<number | 'per-caller', any>
+  readonly copies?: number | 'per-caller'
   /** Parameters that differ for single copies, by copy number from 1. */
   readonly only?: Readonly<Record<number, Readonly<Record<string, PlainValue>>>>
   /** Parameters that differ for classes of requests, by the name of the class. */

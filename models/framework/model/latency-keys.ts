@@ -81,22 +81,23 @@ export function withLatencyKeys(model: Model, parameters: Parameters): Model {
 }
 
 function withSlo(model: Model, key: string): Model {
-  const isTaken = (name: string): boolean =>
-    Object.hasOwn(model.parameters, name) || (Object.hasOwn(model.metrics, name) && !model.metrics[name]!.withinSlo)
   const added = [...sourcesOf(model)]
     .filter(([prefix]) => prefix.startsWith(prefixOf(key)))
     .map(([prefix, [first]]) => {
       const latency = model.metrics[first!]!.pooledWith ?? first!
       const { class: ofClass } = model.metrics[latency]!
-      const name = prefix + (isTaken(`${prefix}goodput`) ? 'sloGoodput' : 'goodput')
+      const name = `${prefix}goodput`
       return { name, latency, metric: { ...goodput, ...(ofClass && { class: ofClass }) } }
     })
-    .filter(({ name }) => !isTaken(name))
   const names = added.map(({ name }) => name)
+  const taken = names.find((name) => Object.hasOwn(model.metrics, name) && !model.metrics[name]!.withinSlo)
+  if (taken !== undefined)
+    throw new RangeError(
+      `${key} adds the metric "${taken}", and the model "${model.name}" has a metric of that name. Rename the model's.`,
+    )
   return {
     ...model,
     metrics: { ...model.metrics, ...Object.fromEntries(added.map(({ name, metric }) => [name, metric])) },
-    newer: [...(model.newer ?? []), ...names],
     ...(model.seenByClients && { seenByClients: [...model.seenByClients, ...names] }),
     build(sim, p) {
       setSlo(sim, prefixOf(key), Number(p[key]))

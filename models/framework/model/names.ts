@@ -9,18 +9,14 @@ import type { nodeMetrics } from '../network/operations.ts'
 type NetworkMetrics = typeof networkMetrics & typeof nodeMetrics
 
 declare global {
-  /** The types of the bundled models by name. It is empty unless the compilation includes `meanwhile/strict`. */
+  /** The types of the bundled models by name. The build fills it in. */
   interface MeanwhileModels {}
 }
 
-/** Chooses a type by whether the compilation includes `meanwhile/strict`. `Loose` must accept every released program. */
-export type IfStrict<Strict, Loose> = keyof MeanwhileModels extends never ? Loose : Strict
-
 /** The parameters or metrics of the bundled model with this name, or `Otherwise` if the compiler knows no such model. */
-export type OfBundled<Name, Key extends 'parameters' | 'metrics', Otherwise> = IfStrict<
-  Name extends keyof MeanwhileModels ? MeanwhileModels[Name][Key] : Otherwise,
-  Otherwise
->
+export type OfBundled<Name, Key extends 'parameters' | 'metrics', Otherwise> = Name extends keyof MeanwhileModels
+  ? MeanwhileModels[Name][Key]
+  : Otherwise
 
 /** A parameter of a network, or of one of its roles: `network.loss`, `network.server.upload`. */
 export type NetworkParameter = `network.${NetworkKey}` | `network.${string}.${(typeof keysOfRoles)[number]}`
@@ -45,9 +41,7 @@ export type PolicyName<P> = `${keyof P & string}.${string}`
 export type MetricName<M> = (keyof M & string) | `${string}${'p' | 'P'}${number}${string}`
 
 /** A metric of a network or of a policy, or one level of a metric, such as `slowdown[10]`. */
-export type AddedMetric<P> =
-  | IfStrict<keyof NetworkMetrics | PolicyName<P>, `${string}.${string}`>
-  | `${string}[${string}]`
+export type AddedMetric<P> = keyof NetworkMetrics | PolicyName<P> | `${string}[${string}]`
 
 /** The key of a metric that has a value for each level, such as `size`. */
 export type KeyName<M> =

@@ -1,6 +1,6 @@
 /** The types of the values that a program gives to the parameters of a model. */
 import type { Law } from '../../../engine/index.ts'
-import type { FieldName, IfStrict, NetworkParameter, PolicyName, WorkloadName } from './names.ts'
+import type { FieldName, NetworkParameter, PolicyName, WorkloadName } from './names.ts'
 import type { Parameter } from '../parameters/parameter.ts'
 import type { PassedPolicy, Policy } from './policy/policy.ts'
 import type { ClassValues } from '../parameters/by-class.ts'
@@ -18,19 +18,18 @@ type Accepted<T, Other> = string extends T
           ? string
           : Other
 
-/** A value for the parameter `P`. Without `meanwhile/strict`, every parameter accepts `Other`. */
+/** A value for the parameter `P`, or `Other` where its type does not tell. */
 export type ValueFor<P, Other> =
-  | IfStrict<P extends Parameter<infer T> ? Accepted<T, Other> : never, Other>
+  | (P extends Parameter<infer T> ? Accepted<T, Other> : never)
   | PassedPolicy<P>
   | (P extends Parameter<ClassValues> ? Readonly<Record<string, Readonly<Record<string, number | string>>>> : never)
 
 /**
- * `Own`, with or without the parameters of a network and fields. Under `meanwhile/strict`, those of a policy and the names `Free`
- * are accepted too. An interface has no index signature, so it needs the first form.
+ * `Own`, with or without the parameters of a network, fields, those of a policy and the names `Free`.
+ * An interface has no index signature, so it needs the first form.
  */
 export type WithAdded<Own, P, Value, Free extends string = never> =
   | Own
-  | (Own & { readonly [K in NetworkParameter | FieldName | WorkloadName<P>]?: Value } & IfStrict<
-        { readonly [K in PolicyName<P> | Free]?: any },
-        unknown
-      >)
+  | (Own & { readonly [K in NetworkParameter | FieldName | WorkloadName<P>]?: Value } & {
+      readonly [K in PolicyName<P> | Free]?: any
+    })

@@ -1,7 +1,6 @@
 /**
  * Gives a model that declares `network` the parameters and metrics of one, and those of its operations. At their
  * defaults they are no part of the id of a run, and the tables of a study that states no network leave them out.
- * Where the model has one of these names itself, it keeps that, so a release may add to them.
  */
 import type { LossFault, Simulation } from '../../../engine/index.ts'
 import type { Metric, Metrics } from '../metrics/metric.ts'
@@ -25,7 +24,7 @@ import {
   operationSigns,
 } from '../network/operations.ts'
 import { processorMetrics } from '../network/processors.ts'
-import { canDrop, hasNetwork, sources } from '../network/stated.ts'
+import { canDrop, hasNetwork } from '../network/stated.ts'
 import { ModelNetwork, networkMetrics } from '../network/network.ts'
 import type { Parameter, Parameters } from '../parameters/parameter.ts'
 import { whatItHas } from '../values/suggest.ts'
@@ -39,7 +38,7 @@ type Build = (sim: Simulation, p: Values, network: ModelNetwork | undefined) => 
 export function withNetwork(model: Model): Model {
   const { network: use, operations, theory, always, check, laws } = model
   if (use === undefined) return model
-  const { gained, kept, forNetwork } = parametersOfNetwork(model, use)
+  const gained = networkParameters(use)
   const parameters = { ...model.parameters, ...gained }
   const neutral = Object.entries(networkParameters({ ...use, defaults: {} }))
     .filter(([name]) => name in gained)
@@ -66,7 +65,6 @@ export function withNetwork(model: Model): Model {
     // Without operations it may well have no nodes, and so the tables of a study without a network leave their metrics out.
     ...(!operations && !use.optional && { network: { ...use, only: [...(use.only ?? []), ...Object.keys(ofHosts)] } }),
     metrics: { ...ofOperations, ...model.metrics, ...ofAll },
-    newer: [...(model.newer ?? []), ...Object.keys(ofAll)],
     added: { ...model.added, ...Object.fromEntries(neutral) },
     dependsOn: {
       ...model.dependsOn,
@@ -78,10 +76,9 @@ export function withNetwork(model: Model): Model {
     ...(operations && { signs: { ...operationSigns(operations), ...model.signs } }),
     always: (p) => ({
       // What the parts of a system declare holds on any network.
-      ...((use.ofSystem !== undefined || !hasNetwork(p) || (use.keepsAlways && !canDrop(forNetwork(p)))) &&
-        always?.(p)),
+      ...((use.ofSystem !== undefined || !hasNetwork(p) || (use.keepsAlways && !canDrop(p))) && always?.(p)),
       ...(hasNetwork(p) &&
-        !canDrop(forNetwork(p)) &&
+        !canDrop(p) &&
         !(use.ofSystem && (p['faults'] as readonly SiteFault[] | undefined)?.some(isOfMachines)) && {
           ...among({ 'network.drops': 0 }, ofLinks),
           ...(use.ofSystem && { 'network.lostCalls': 0 }),
@@ -94,24 +91,22 @@ export function withNetwork(model: Model): Model {
     laws: {
       ...laws,
       trials: { ...Object.fromEntries(trials), ...laws?.trials },
-      scripted: (p, warmUp) => isDisturbed(forNetwork(p), warmUp) || laws?.scripted?.(p, warmUp),
+      scripted: (p, warmUp) => isDisturbed(p, warmUp) || laws?.scripted?.(p, warmUp),
       jobTimes(p) {
-        const { faults, roles } = settingsOf(use, forNetwork(p))
+        const { faults, roles } = settingsOf(use, p)
         // What is a script after any warm-up, as a flash crowd is, has no steady state to wait for.
         const ofCrashes = laws?.scripted?.(p, Infinity) === true ? [] : crashTimes(faults, roles, intensityOf(p))
         return [...(laws?.jobTimes?.(p) ?? []), ...ofCrashes]
       },
     },
     check: (p) =>
-      networkProblem(use, { ...parameters, ...kept }, forNetwork(p)) ??
-      (operations && hostsProblem(use, settingsOf(use, forNetwork(p)), 'network')) ??
+      networkProblem(use, parameters, p) ??
+      (operations && hostsProblem(use, settingsOf(use, p), 'network')) ??
       check?.(p),
     build(sim, p) {
       const isStated = hasNetwork(p)
       const network =
-        isStated || !use.optional
-          ? new ModelNetwork(sim, use, settingsOf(use, forNetwork(p)), intensityOf(p))
-          : undefined
+        isStated || !use.optional ? new ModelNetwork(sim, use, settingsOf(use, p), intensityOf(p)) : undefined
       if (network) spectatorOf(sim)?.roles?.(network.settings.roles)
       if (operations) network!.operations = Object.keys(operations)
       const modelResponses = (model.build as Build)(sim, p, network)
@@ -139,39 +134,15 @@ export function withNetwork(model: Model): Model {
 const isOwn = ({ parameters, metrics }: Model, name: string, ours: Parameter | Metric): boolean =>
   ((parameters[name] ?? metrics[name])?.doc ?? ours.doc) !== ours.doc
 
-/**
- * The parameters that a model has `gained`, and those that are `kept` at their defaults because it has their names.
- * `forNetwork` puts these defaults in the place of the model's own values.
- */
-function parametersOfNetwork(
-  model: Model,
-  use: NetworkUse,
-): { gained: Parameters; kept: Parameters; forNetwork: (p: Values) => Values } {
-  const all = Object.entries(networkParameters(use))
-  const kept = Object.fromEntries(all.filter(([name, one]) => !sources.includes(name) && isOwn(model, name, one)))
-  const gained = all.flatMap(([name, one]) => {
-    const { inherits = '', ...alone } = one
-    return name in kept ? [] : [[name, inherits in kept ? alone : one] as const]
-  })
-  const defaults = Object.entries(kept).map(([name, one]) => [name, one.resolve(one.parse(one.default))])
-  return {
-    gained: Object.fromEntries(gained),
-    kept,
-    forNetwork: (p) => (defaults.length === 0 ? p : { ...p, ...Object.fromEntries(defaults) }),
-  }
-}
-
-/**
- * The given metrics that can stand beside the model's own: it has neither their name, nor another use for their key.
- */
+/** The given metrics whose key the model has no other use for. */
 function besideOwn(model: Model, metrics: Metrics): Metrics {
   const isTaken = ({ by, byUnit }: Metric): boolean =>
     by !== undefined &&
     Object.entries(model.metrics).some(([name, own]) => name === by || (own.by === by && own.byUnit !== byUnit))
-  return Object.fromEntries(Object.entries(metrics).filter(([name, one]) => !isOwn(model, name, one) && !isTaken(one)))
+  return Object.fromEntries(Object.entries(metrics).filter(([, one]) => !isTaken(one)))
 }
 
-/** The metrics that its operations report on request, but for the names that the model has itself. */
+/** The metrics that its operations report on request. */
 function furtherMetricsOfOperations(model: Model): Metrics {
   const names = Object.keys(model.operations ?? {})
   const free = besideOwn(model, Object.fromEntries(names.flatMap((name) => Object.entries(metricsOnRequest(name)))))
@@ -226,7 +197,8 @@ function isDisturbed(p: Values, warmUp: number): boolean {
 }
 
 /** What is wrong with the `network` and the `operations` that a model declares. */
-export function* networkDeclarationProblems({ network, operations, parameters, metrics }: Model): Generator<string> {
+export function* networkDeclarationProblems(model: Model): Generator<string> {
+  const { network, operations, parameters, metrics } = model
   if (operations !== undefined) yield* operationProblems(operations, metrics)
   if (operations !== undefined && (network === undefined || network.optional))
     yield 'operations need a network that is not optional, such as network: { roles: { client: 1, servers: 3 } }.'
@@ -241,6 +213,11 @@ export function* networkDeclarationProblems({ network, operations, parameters, m
       yield `network, role "${role}": expected a number of hosts, the name of a parameter, or a function.`
   for (const name of Object.keys(network.replaces ?? {}))
     if (!Object.hasOwn(parameters, name)) yield `network replaces "${name}", which is not a parameter.`
+  const ofOperations = Object.keys(operations ?? {}).flatMap((name) => Object.entries(metricsOnRequest(name)))
+  const ofNetwork = Object.entries({ ...networkParameters(network), ...networkMetrics })
+  for (const [name, ours] of [...ofNetwork, ...ofOperations])
+    if (isOwn(model, name, ours))
+      yield `"${name}" is a name of the model and of its network or operations. Rename the model's.`
 }
 
 function* operationProblems(operations: unknown, metrics: Metrics): Generator<string> {

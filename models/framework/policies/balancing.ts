@@ -24,12 +24,8 @@ export interface BalancedServer {
   readonly zone: string | undefined
   /** The work that is left of its jobs, s, without their calls. It is known of a station or service that shares no processor and has no delay. */
   readonly work: number
-  /**
-   * `probe()` asks it for its load. `probed` gets the answer after a round trip, unless the server is down or a message is lost.
-   * Every server has this function; a stand-in for a test may leave it out.
-   */
-  // oxlint-disable-next-line typescript/no-explicit-any -- Released programs call it, and their stand-ins for a server lack it.
-  probe?: any
+  /** Asks it for its load. `probed` gets the answer after a round trip, unless the server is down or a message is lost. */
+  probe(): void
 }
 
 /** A job that needs a server. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { defineModel, type Metrics, type ModelNetwork, real, type RunResult, simulate } from '../index.ts'
+import { defineModel, type Metrics, type ModelNetwork, real, type RunResult } from '../index.ts'
 import { usualMetrics } from '../metrics/metric.ts'
 import { type Keys, rounded, runProtocol } from '../testing/run-protocol.ts'
 import { Node, nodes } from './index.ts'
@@ -91,11 +91,11 @@ describe('the mean outage', () => {
     )
   })
 
-  it('is reported only on request, and leaves its name to the model', () => {
+  it('is reported only on request, and its name is refused to the model', () => {
     expect(usualMetrics(withOwn({}).metrics)).not.toContain('job.meanOutage')
-    const own = withOwn({ 'job.meanOutage': { unit: '1', doc: 'Ours.' } })
-    expect(simulate(own).responses['job.meanOutage']).toBe(7)
-    expect(withOwn({}, ['job.meanOutage']).metrics).not.toHaveProperty(['job.meanOutage'])
+    const clash = '"job.meanOutage" is a name of the model and of its network or operations'
+    expect(() => withOwn({ 'job.meanOutage': { unit: '1', doc: 'Ours.' } })).toThrow(clash)
+    expect(() => withOwn({}, ['job.meanOutage'])).toThrow(clash)
   })
 })
 

@@ -58,8 +58,9 @@ it('is the same run whether it is described or written in code', () => {
   expect(other.responses['tries']).toBeGreaterThan(1)
 })
 
-it('warns of a key of a part that is nearly one of its parameters', () => {
+it('refuses a key of a part that is nearly one of its parameters', () => {
   const parts = { clients: { part: 'open-clients', rate: 1, calls: 'web' }, web: { part: 'station', servrs: 3 } }
-  const { remarks } = simulate(system({ name: 'test/slip', title: 'A slip', parts }), run)
-  expect(remarks![0]!.text).toContain('web has no "servrs". Did you mean "servers"?')
+  expect(() => system({ name: 'test/slip', title: 'A slip', parts })).toThrow(
+    'web has no "servrs". Did you mean "servers"?',
+  )
 })

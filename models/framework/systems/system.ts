@@ -8,9 +8,6 @@
  */
 import { defineModel, type Model } from '../model/definition.ts'
 import type { Metric, Sign } from '../metrics/metric.ts'
-import type { Remark } from '../metrics/remarks.ts'
-import { onRunEnd } from '../metrics/run-end.ts'
-import { caught } from '../values/value-problem.ts'
 import { slo, takesSlo, withLatencyKeys } from '../model/latency-keys.ts'
 import type { Observed } from '../model/declaration.ts'
 import type { Parameter, PlainValue } from '../parameters/parameter.ts'
@@ -45,7 +42,7 @@ import {
 } from './capacity/time-scales.ts'
 import { refuseMisspelt } from './parts/options.ts'
 import type { PartKind } from './parts/part.ts'
-import { addedTo, presetProblem } from './parts/presets.ts'
+import { presetProblem } from './parts/presets.ts'
 import { isPulled } from './parts/pulled-queues.ts'
 import { metricsOf, ownValues, parametersOf, partsOf, type SystemPart, valuesByClass } from './parts/system-parts.ts'
 import { callsMistake, classProblem } from './parts/check-calls.ts'
@@ -67,7 +64,7 @@ const placingKeys = new Set(['part', 'copies', 'zone', 'zones'])
 export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKind>): Model {
   const { name, title, faults, run } = system
   const parts = partsOf(system, kinds)
-  const misspelt = parts.flatMap(misspeltKey)
+  for (const part of parts) refuseMisspeltKey(part)
   const mistake = callsMistake(parts) ?? perCallerMistake(parts) ?? networkMistake(system, parts)
   if (mistake !== undefined) throw new RangeError(`${mistake.at.join('.')}: ${mistake.text}.`)
   registerParts(system, parts)
@@ -82,7 +79,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
   for (const part of parts) {
     const { name: partName, kind } = part
     Object.assign(parameters, parametersOf(part))
-    for (const [key, before] of Object.entries(addedTo(kind))) added[`${partName}.${key}`] = before
+    for (const [key, before] of Object.entries(kind.added ?? {})) added[`${partName}.${key}`] = before!
     for (const [key, sign] of Object.entries(kind.signs ?? {})) signs[`${partName}.${key}`] = sign!
   }
   const faultSupport = faults === undefined ? undefined : addedByFaults(parts, faults)
@@ -134,7 +131,6 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
       return remarks.filter(({ causes }) => causes?.every((part) => isSaturatedOnPurpose(part, findings)) !== true)
     },
     build(sim, p, network) {
-      if (misspelt.length > 0) onRunEnd(sim, { remarks: () => misspelt })
       const placements = network && new Placements(network, parts, p)
       const made = wire(sim, partsAt(parts, p), p, placements)
       if (ends(p)) stopWhenDone(sim, parts, made)
@@ -161,15 +157,11 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
   return withLatencyKeys(model, Object.fromEntries(stated))
 }
 
-/**
- * A warning about a key that looks like a misspelt parameter. Studies refuse every unknown key, but released programs
- * may have unknown keys.
- */
-function misspeltKey({ name, kind, given }: SystemPart): Remark[] {
+/** @throws {RangeError} if a key looks like a misspelt parameter */
+function refuseMisspeltKey({ name, kind, given }: SystemPart): void {
   const isOption = (key: string): boolean => !placingKeys.has(key) && typeof given[key] !== 'object'
   const options = Object.keys(given).map((key) => [key, isOption(key) ? given[key] : undefined])
-  const problem = caught(RangeError, () => refuseMisspelt(name, kind.parameters, Object.fromEntries(options)))
-  return problem instanceof RangeError ? [{ kind: 'ineffective', subject: name, text: problem.message }] : []
+  refuseMisspelt(name, kind.parameters, Object.fromEntries(options))
 }
 
 /** The metrics that clients see: all metrics of request sources, and the time and dead letters of message queues. */

@@ -19,7 +19,6 @@ import type { ClientConnections, PartInstance, WiredCalls } from './parts/part.t
 import { isPulled } from './parts/pulled-queues.ts'
 import type { Service } from './calls/service.ts'
 import { copiesOf, isService, ownValues, type SystemPart, valuesByClass } from './parts/system-parts.ts'
-import { atHost } from './calls/job.ts'
 
 /** A part or a copy that makes calls. */
 interface Caller {
@@ -152,7 +151,7 @@ export function wire(
     // Jobs that begin in the part are on its host.
     return wireCalls(sim, part, (called) => {
       const next = find(called)
-      return new Path(next, (job) => ((job[atHost] ??= host), next.call(job)))
+      return new Path(next, (job) => ((job.host ??= host), next.call(job)))
     })
   }
 

@@ -9,6 +9,8 @@ export default defineModel({
   title: 'Code migration and resource bindings',
   source:
     'Fuggetta, Picco and Vigna, "Understanding code mobility", IEEE TSE 24(5), 1998; Tanenbaum and van Steen, Distributed Systems (2007), section 3.5',
+  labels: `action: Handling of the resource; accesses: Resource accesses; work: Run time; total: Total time
+    away: Migration time; perAccess: Time per access; sent: Data sent`,
   parameters,
   dependsOn: { state: { mobility: 'strong' } },
   metrics: {

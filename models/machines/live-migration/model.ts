@@ -7,8 +7,8 @@ export default defineModel({
   name: 'machines/live-migration',
   title: 'Live migration of a virtual machine',
   source: 'Clark et al., "Live migration of virtual machines", NSDI 2005',
+  labels: `hot: Hot memory; total: Migration time; sent: Memory transferred; rounds: Pre-copy rounds`,
   parameters,
-  added: { pause: 0 },
   dependsOn,
   metrics: {
     downtime: { unit: 's', doc: 'Time for which the VM is stopped: the final copy plus its pause and resume.' },

@@ -8,6 +8,7 @@ export default defineModel({
   title: 'Load sharing by remote execution and process migration',
   source:
     'Eager, Lazowska and Zahorjan, "Adaptive load sharing in homogeneous distributed systems", IEEE TSE 12(5), 1986; Harchol-Balter and Downey, "Exploiting process lifetime distributions for dynamic load balancing", ACM TOCS 15(3), 1997',
+  labels: `threshold: Queue length threshold; placed: Share of processes sent elsewhere`,
   parameters,
   dependsOn,
   metrics: {

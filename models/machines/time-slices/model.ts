@@ -5,6 +5,8 @@ export default defineModel({
   name: 'machines/time-slices',
   title: 'Proportional-share CPU scheduling: round robin, lottery and stride',
   source: 'Waldspurger and Weihl, Lottery scheduling: flexible proportional-share resource management, OSDI 1994',
+  labels: `turns: Scheduler; window: Window length; deviation: Standard deviation of time slices
+    received: Time slices received`,
   parameters: {
     turns: choice(['round-robin', 'lottery', 'stride'], {
       default: 'lottery',

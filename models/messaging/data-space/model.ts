@@ -12,6 +12,8 @@ export default defineModel({
   title: 'Shared data space (Linda tuple space)',
   source:
     'Gelernter, "Generative communication in Linda", ACM Transactions on Programming Languages and Systems 7(1), 1985',
+  labels: `kinds: Tuple types; room: Tuple limit; places: Limit of waiting consumers
+    outRefused: Share of rejected tuples; inRefused: Share of rejected requests`,
   parameters,
   metrics: {
     matchRate: { unit: '1/s', best: 'largest', doc: 'Number of tuples taken by consumers per second.' },

@@ -12,6 +12,8 @@ export default defineModel({
   title: 'Store-and-forward mail between intermittently online users',
   source:
     'Saito, Bershad and Levy, "Manageability, availability and performance in Porcupine", SOSP 1999, for the servers; the rest is a continuous-time Markov chain',
+  labels: `receiverUp: Receiver online time; receiverDown: Receiver offline time; senderUp: Sender online time
+    senderDown: Sender offline time; canSend: Share of time able to send; canReceive: Share of time able to receive`,
   parameters,
   dependsOn,
   metrics: {

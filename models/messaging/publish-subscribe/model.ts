@@ -9,6 +9,8 @@ export default defineModel({
   name: 'messaging/publish-subscribe',
   title: 'Publish-subscribe, broadcast and polling',
   source: 'Tanenbaum and van Steen, Distributed Systems (2007), section 2.1: event-based architectures',
+  labels: `style: Dissemination; eventRate: Events per second; staleness: Notification delay
+    messageRate: Messages per second`,
   parameters,
   dependsOn: { nodes: { style: 'broadcast' }, pollInterval: { style: 'polling' } },
   metrics: {

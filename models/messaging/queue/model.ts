@@ -9,6 +9,8 @@ export default defineModel({
   name: 'messaging/queue',
   title: 'Delivery guarantees of a message queue',
   source: 'Amazon SQS Developer Guide: visibility time-out and dead-letter queues',
+  labels: `promise: Delivery guarantee; visibility: Visibility time-out; effects: Effects per message
+    executed: Executions per message; sent: Deliveries per message`,
   parameters,
   dependsOn: { retention: { promise: 'exactly-once' } },
   metrics: {

@@ -13,6 +13,7 @@ export default defineModel({
   name: 'messaging/stream',
   title: 'Media streaming: jitter buffer and token bucket',
   source: 'RFC 3550 (2003), section 6.4.1, for the jitter; textbook play-out buffer and token bucket',
+  labels: `playoutDelay: Play-out delay; jitter: Network jitter; gaps: Share of packets not played`,
   parameters,
   dependsOn,
   metrics: {

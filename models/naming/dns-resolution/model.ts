@@ -9,6 +9,7 @@ export default defineModel({
   name: 'naming/dns-resolution',
   title: 'DNS resolution: iterative or recursive',
   source: 'Mockapetris and Dunlap, Development of the domain name system, SIGCOMM 1988',
+  labels: `nsTtl: Time to live of referrals; ttl: Time to live; topQueries: Top-level queries per second`,
   parameters,
   dependsOn,
   metrics: {

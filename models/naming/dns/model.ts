@@ -18,6 +18,8 @@ export default defineModel({
   title: 'DNS resolver cache: TTL, hit ratio and stale answers',
   source:
     'Jung, Sit, Balakrishnan, Morris, DNS performance and the effectiveness of caching, IEEE/ACM Transactions on Networking 10(5), 2002',
+  labels: `ttl: Time to live; clients: Clients per cache; stale: Share of stale answers
+    queries: Upstream queries per second`,
   parameters,
   dependsOn,
   metrics: {

@@ -9,6 +9,8 @@ export default defineModel({
   name: 'naming/mobile-objects',
   title: 'Locating mobile objects: forwarding pointers, home agent or hierarchical directory',
   source: 'Tanenbaum and van Steen, Distributed Systems (2007), section 5.2',
+  labels: `strategy: Location scheme; callersWithin: Distance of callers; asked: Sites visited per lookup
+    meanUpdate: Update delay per move`,
   parameters,
   dependsOn,
   metrics: {

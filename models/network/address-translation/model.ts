@@ -8,6 +8,7 @@ export default defineModel({
   name: 'network/address-translation',
   title: 'Network address translation (NAT): port usage and idle time-outs',
   source: 'RFC 4787 (2007), Network address translation: behavioral requirements for unicast UDP',
+  labels: `cut: Share of flows cut off`,
   parameters,
   metrics: {
     portsInUse: {

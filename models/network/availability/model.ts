@@ -7,6 +7,8 @@ export default defineModel({
   name: 'network/availability',
   title: 'Availability of hosts and of messages under faults',
   source: 'Barlow and Proschan, Mathematical Theory of Reliability (1965), ch. 3: alternating renewal processes',
+  labels: `intensity: Fault intensity; bytes: Message size; availability: Host availability
+    delivered: Share of messages delivered`,
   parameters: {
     hosts: count(10, 'hosts', 'Number of hosts, connected in a full mesh, n.', { min: 2, max: 200 }),
     faults: faults({

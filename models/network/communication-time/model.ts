@@ -9,6 +9,8 @@ export default defineModel({
   name: 'network/communication-time',
   title: 'Network time compared with service time',
   source: 'Kermani and Kleinrock, Computer Networks 3 (1979); Culler et al., LogP, PPoPP 1993',
+  labels: `tree: Broadcast tree|# tree; reply: Reply size; request: Request size; logpLatency: LogP latency
+    communicationShare: Share of time on the network`,
   parameters,
   dependsOn,
   metrics: {

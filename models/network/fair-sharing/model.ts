@@ -7,9 +7,9 @@ export default defineModel({
   name: 'network/fair-sharing',
   title: 'Max-min fair sharing of links by flows',
   source: 'Bertsekas and Gallager, Data Networks (2nd ed. 1992), section 6.5.2; Massoulie and Roberts, INFOCOM 1999',
+  labels: `size: Flow size; rateLimit: Rate limit per flow; flowRate: Flows per second`,
   parameters,
   dependsOn,
-  newer: ['p99Slowdown'],
   metrics: {
     meanTransferTime: { unit: 's', doc: 'Mean flow completion time, from the start of a flow to its end.' },
     slowdown: {

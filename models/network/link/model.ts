@@ -8,6 +8,8 @@ export default defineModel({
   name: 'network/link',
   title: 'Packets over a link or a chain of links',
   source: 'Kleinrock, Communication Nets (1964); Bertsekas and Gallager, Data Networks (2nd ed. 1992), ch. 3',
+  labels: `size: Packet size; room: Buffer size; roomBytes: Buffer memory; packetRate: Packets per second
+    queueDrops: Drop rate`,
   parameters,
   dependsOn,
   metrics: {

@@ -6,6 +6,8 @@ export default defineModel({
   name: 'network/random-access',
   title: 'Random access: collisions, retransmissions and instability',
   source: 'Kleinrock and Lam, IEEE Transactions on Communications 23(4), 1975',
+  labels: `retry: Retransmission probability; crowd: Backlog of a collapse; access: Access protocol
+    untilCrowd: Time until collapse; backlog: Backlogged stations`,
   parameters: {
     access: choice(
       ['slotted-aloha', 'aloha', 'csma'],

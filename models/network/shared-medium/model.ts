@@ -14,6 +14,7 @@ export default defineModel({
   title: 'Access to a shared medium: ALOHA, CSMA, Ethernet and token ring',
   source:
     'Kleinrock and Tobagi, IEEE Transactions on Communications 23(12), 1975; Metcalfe and Boggs, "Ethernet", CACM 19(7), 1976',
+  labels: `access: Access protocol; attempts: Offered load`,
   parameters,
   dependsOn,
   metrics: {

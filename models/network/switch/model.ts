@@ -9,6 +9,7 @@ export default defineModel({
   title: 'A packet switch with input or output queueing',
   source:
     'Karol, Hluchyj and Morgan, "Input versus output queueing on a space-division packet switch", IEEE Transactions on Communications 35(12), 1987',
+  labels: `queues: Place of the queues|# queues; load: Load per port`,
   parameters,
   dependsOn: { queues: { medium: 'switched' } },
   metrics: {

@@ -8,8 +8,8 @@ export default defineModel({
   title: 'Duration of a TCP transfer',
   source:
     'Kurose and Ross, Computer Networking (3rd ed. 2005), section 3.7.2; Cardwell, Savage, Anderson, INFOCOM 2000',
+  labels: `congestion: Congestion control; overhead: Latency over transmission time`,
   parameters,
-  added: { like: 'none', flows: 1 },
   dependsOn,
   metrics: {
     latency: { unit: 's', doc: 'Mean time from opening the connection to the last byte of the object.' },

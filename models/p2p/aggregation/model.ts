@@ -12,6 +12,7 @@ export default defineModel({
   name: 'p2p/aggregation',
   title: 'Gossip aggregation: push-pull averaging',
   source: 'Jelasity, Montresor and Babaoglu, Gossip-based aggregation in large dynamic networks, ACM TOCS 23(3), 2005',
+  labels: `variance: Remaining variance; mean: Mean of the values`,
   parameters,
   metrics: {
     convergenceFactor: {

@@ -9,6 +9,7 @@ export default defineModel({
   name: 'p2p/anonymity',
   title: 'Crowds: sender anonymity by random forwarding',
   source: 'Reiter and Rubin, "Crowds: anonymity for web transactions", TISSEC 1(1), 1998',
+  labels: `rounds: Observed paths`,
   parameters,
   metrics: {
     ...pathMetrics,

@@ -46,6 +46,7 @@ import {
   rulesOf,
   typicalUpload,
 } from './parameters.ts'
+import { presentation } from './presentation.ts'
 import { pace } from './pace.ts'
 import { Role, Speed } from './peers.ts'
 import { makePopulation, negativeUplinks } from './population.ts'
@@ -169,17 +170,8 @@ export default defineModel({
   title: 'BitTorrent swarm',
   source:
     'Cohen, Incentives build robustness in BitTorrent, P2PEcon 2003; Bharambe, Herley and Padmanabhan, INFOCOM 2006',
+  ...presentation,
   parameters,
-  newer: ['uplinks', 'uplinkBins', 'downloadByUplink', 'downloadByChoker', 'neighbours', 'p90DownloadByClass'],
-  added: {
-    like: 'none',
-    client: 'mainline',
-    exactShares: false,
-    externalPeers: 'unlimited',
-    uplinks: 'none',
-    uplinkBins: 'none',
-    neighbours: 'random',
-  },
   network: {
     roles: { seeds: 'initialSeeds', leechers: (p) => (isCrowd(p) ? p.leechers : poissonHosts) },
     optional: true,

@@ -3,7 +3,7 @@ import { choking, definePolicy, pieceSelection } from '../../framework/policies/
 import { simulate } from '../../framework/index.ts'
 import model from './model.ts'
 
-const swarm = { leechers: 12, pieces: 40, fileSize: '10MB', fastShare: 0.3, afterDownload: 'stay' }
+const swarm = { leechers: 12, pieces: 40, fileSize: '10MB', fastShare: 0.3, afterDownload: 'stay' } as const
 const run = (parameters: object) =>
   simulate(model, { parameters: { ...swarm, ...parameters }, seed: 'plain', replication: 0, warmUp: 0, horizon: 1500 })
     .responses
@@ -40,7 +40,7 @@ it('gives a picker that only calls the built-in one the same run under libtorren
 })
 
 it("warns that a choker replaces libtorrent's timers too", () => {
-  const parameters = { ...swarm, fastShare: 0, like: 'libtorrent', leecherChoking: choking.builtIn.rate }
+  const parameters = { ...swarm, fastShare: 0, like: 'libtorrent', leecherChoking: choking.builtIn.rate } as const
   expect(simulate(model, { parameters, horizon: 1 }).remarks).toContainEqual(
     expect.objectContaining({ subject: 'choking' }),
   )

@@ -17,8 +17,8 @@ export const presets = {
       regularSlots: { value: 7, doc: 'unchoke_slots_limit is 8, of which a fifth, rounded down, is optimistic.' },
       chokeInterval: { value: '15s', doc: 'unchoke_interval is 15 s.' },
       optimisticRounds: { value: 2, doc: 'optimistic_unchoke_interval is 30 s.' },
-      trackerList: { value: 200, was: 50, doc: 'num_want is 200.' },
-      maxNeighbours: { value: 200, was: 80, doc: 'connections_limit is 200.' },
+      trackerList: { value: 200, doc: 'num_want is 200.' },
+      maxNeighbours: { value: 200, doc: 'connections_limit is 200.' },
       seedChoking: { value: 'round-robin', doc: 'seed_choking_algorithm is round_robin.' },
     },
     options: {

@@ -238,7 +238,7 @@ it('warns where slow clients leave the uplink of a server unused, which max-min 
 })
 
 it('counts a club that lacks one piece as no growth, without a warm-up too', () => {
-  const club = { arrivals: 'poisson', arrivalRate: 0.05, oneClub: 300, pieces: 10, fileSize: '1MB' }
+  const club = { arrivals: 'poisson', arrivalRate: 0.05, oneClub: 300, pieces: 10, fileSize: '1MB' } as const
   const parameters = { ...club, seedUpload: '80kbps', upload: '800kbps', download: '100Mbps' }
   const { responses: seen } = simulate(model, { parameters, seed: 'club', replication: 0, warmUp: 0, horizon: 2000 })
   // The seed sends 0.1 pieces a second, and each lets a member leave. The standard error is 0.005.

@@ -15,6 +15,8 @@ export default defineModel({
   name: 'p2p/can',
   title: 'CAN: a content-addressable network',
   source: 'Ratnasamy, Francis, Handley, Karp and Shenker, A Scalable Content-Addressable Network, SIGCOMM 2001',
+  labels: `placement: Zone placement|# zones; largestVolume: Largest zone over the mean
+    shareAtVolume: Share of zones of the counted volume`,
   parameters,
   dependsOn,
   metrics: {

@@ -37,7 +37,7 @@ import {
 import { Messenger } from '../../algorithms/overlay/messages.ts'
 import { lookupLatency, observe, runningMetrics, stretch } from '../../algorithms/overlay/metrics.ts'
 import { Outcomes } from '../../algorithms/overlay/outcomes.ts'
-import { messageDefaults } from '../../algorithms/overlay/parameters.ts'
+import { messageParameters } from '../../algorithms/overlay/parameters.ts'
 import { recordedLookups } from '../../algorithms/overlay/routed.ts'
 import { runProtocol } from '../../algorithms/overlay/runs.ts'
 import { showRingAtRest } from '../../algorithms/overlay/view.ts'
@@ -50,6 +50,7 @@ import { chooseAtRest, chooseWhileRunning, fewCandidates, fingerChooser } from '
 import { ChordLookups } from './lookup.ts'
 import { none } from './overlay.ts'
 import { type Chord, dependsOn, parameters } from './parameters.ts'
+import { presentation } from './presentation.ts'
 import { pace } from './pace.ts'
 import { Protocol } from './protocol.ts'
 import { finder } from './network-lookup.ts'
@@ -69,23 +70,14 @@ export default defineModel({
   title: 'Chord',
   source:
     'Stoica, Morris, Karger, Kaashoek and Balakrishnan, Chord: A Scalable Peer-to-peer Lookup Service, SIGCOMM 2001',
+  ...presentation,
   parameters,
-  newer: ['nextHop', 'success'],
-  added: {
-    join: 'lazy',
-    fingerChoice: 'first',
-    fingerCandidates: 16,
-    walkBack: 'without a network',
-    refresh: 'list and fingers',
-    ...messageDefaults,
-    nextHop: 'closest',
-  },
   network: {
     // With a churnRate the number of nodes is a random walk, so there are spare hosts.
     roles: { nodes: (p) => (p.churnRate > 0 ? 2 * p.nodes : p.nodes) },
     optional: true,
     replaces: { latency: 'latency', latencyScope: 'jitter' },
-    only: [...Object.keys(messageDefaults), 'refresh', 'stretch'],
+    only: [...Object.keys(messageParameters), 'refresh', 'stretch'],
   },
   dependsOn,
   metrics: {
@@ -197,6 +189,7 @@ export default defineModel({
       onRequest: true,
       doc: 'Fraction of lookups that got the right answer: 1 - failedShare.',
     },
+    throughput: { ...requestMetrics.throughput, onRequest: true, doc: 'Lookups per second that got the right answer.' },
   },
   theory: theory.covered.theory({
     meanHops: theory.meanHops,
@@ -299,6 +292,7 @@ export default defineModel({
       return {
         ...responses(),
         success: outcomes.perLookup(answered - outcomes.wrong),
+        throughput: outcomes.account.perSecond(answered - outcomes.wrong),
         p1Hops: quantileOfCounts(byHops, 0.01),
         p90Hops: outcomes.hops,
         p99Hops: quantileOfCounts(byHops, 0.99),

@@ -7,6 +7,7 @@ export default defineModel({
   name: 'p2p/client-server-distribution',
   title: 'Client-server file distribution',
   source: 'Kurose and Ross, Computer Networking, 6th ed. (2013), section 2.6',
+  labels: `slots: Concurrent downloads`,
   parameters,
   dependsOn,
   metrics: {

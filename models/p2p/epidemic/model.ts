@@ -10,6 +10,8 @@ export default defineModel({
   name: 'p2p/epidemic',
   title: 'Epidemic dissemination: anti-entropy and rumour mongering',
   source: 'Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987',
+  labels: `interest: Stopping rule; k: Contacts before stopping; traffic: Messages per site
+    lastDelay: Cycles to the last site`,
   parameters,
   dependsOn,
   metrics: {

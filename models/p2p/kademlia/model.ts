@@ -13,7 +13,7 @@ import { Messenger } from '../../algorithms/overlay/messages.ts'
 import { lookupLatency, observe, runningMetrics, stretch } from '../../algorithms/overlay/metrics.ts'
 import { overlayPace, withSessions } from '../../algorithms/overlay/pace.ts'
 import { Outcomes } from '../../algorithms/overlay/outcomes.ts'
-import { messageDefaults } from '../../algorithms/overlay/parameters.ts'
+import { messageParameters } from '../../algorithms/overlay/parameters.ts'
 import { recordedLookups } from '../../algorithms/overlay/routed.ts'
 import { showRingAtRest } from '../../algorithms/overlay/view.ts'
 import { type LookUp, lookUpInTurn, protocolProblem, runAtRest, runProtocol } from '../../algorithms/overlay/runs.ts'
@@ -34,14 +34,15 @@ export default defineModel({
   name: 'p2p/kademlia',
   title: 'Kademlia',
   source: 'Maymounkov and Mazieres, Kademlia: A peer-to-peer information system based on the XOR metric, IPTPS 2002',
+  labels: `parallel: Parallel requests; style: Lookup style; messages: Messages per lookup
+    timeouts: Time-outs per lookup; bandwidth: Traffic per node`,
   parameters,
-  added: messageDefaults,
   network: {
     roles: { nodes: 'nodes' },
     optional: true,
     replaces: { latency: 'latency', underlay: 'topology' },
     refuses: { crashes: 'its nodes fail by its own parameters, such as failedFraction' },
-    only: [...Object.keys(messageDefaults), 'unansweredShare', 'stretch'],
+    only: [...Object.keys(messageParameters), 'unansweredShare', 'stretch'],
   },
   dependsOn,
   metrics: {

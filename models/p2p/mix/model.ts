@@ -8,6 +8,7 @@ export default defineModel({
   name: 'p2p/mix',
   title: 'Mix: anonymity by delaying and reordering messages',
   source: 'Serjantov and Danezis, "Towards an information theoretic metric for anonymity", PET 2002',
+  labels: `kind: Kind of mix|# mix; batch: Batch size; pool: Pool size`,
   parameters,
   dependsOn: {
     batch: { kind: ['threshold', 'pool'] },

@@ -9,6 +9,7 @@ export default defineModel({
   name: 'p2p/onion-routing',
   title: 'Onion routing (Tor): circuits of relays',
   source: 'Dingledine, Mathewson and Syverson, "Tor: the second-generation onion router", USENIX Security 2004',
+  labels: `guards: Entry guards; corrupt: Corrupt relays`,
   parameters,
   metrics: { ...pathMetrics, setUpTime: { unit: 's', doc: 'Mean time to build a circuit.' } },
   theory: formulas,

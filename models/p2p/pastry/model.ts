@@ -22,6 +22,10 @@ export default defineModel({
   title: 'Pastry',
   source:
     'Rowstron and Druschel, Pastry: Scalable, decentralized object location and routing for large-scale peer-to-peer systems, Middleware 2001',
+  labels: `digitBits: Bits per digit|# bits per digit; candidates: Candidates per entry
+    tablePeriod: Table repair period; leafSetPeriod: Leaf set repair period; style: Lookup style
+    messages: Messages per lookup; timeouts: Time-outs per lookup; bandwidth: Traffic per node
+    deadLeafShare: Share of dead leaf set entries`,
   parameters,
   dependsOn,
   metrics: {

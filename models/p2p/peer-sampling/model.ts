@@ -18,6 +18,11 @@ export default defineModel({
   title: 'Peer-sampling services: Newscast, Cyclon and the generic frameworks',
   source:
     'Jelasity et al., The peer sampling service, Middleware 2004, and Gossip-based peer sampling, ACM TOCS 25(3), 2007; Voulgaris, Gavidia and van Steen, CYCLON, Journal of Network and Systems Management 13(2), 2005',
+  labels: `countedDegree: In-degree counted; swapper: Swap parameter; healer: Healing parameter
+    removed: Share of nodes removed; view: View size; deadLinks: Dead links per node
+    inDegreeSd: Standard deviation of in-degree; shareAtDegree: Share of nodes of that in-degree
+    outsideLargest: Share of disconnected nodes; components: Connected components; inDegreeMin: Minimum in-degree
+    inDegreeMax: Maximum in-degree`,
   parameters,
   dependsOn,
   metrics: {

@@ -14,6 +14,8 @@ export default defineModel({
   name: 'p2p/search',
   title: 'Search in unstructured overlays: flooding, expanding ring and random walks',
   source: 'Lv et al., Search and replication in unstructured peer-to-peer networks, ICS 2002',
+  labels: `graph: Topology|# graph; strategy: Search method; ttl: Hop limit; messages: Messages per query
+    duplicates: Share of duplicates; busiest: Messages at the busiest node`,
   parameters,
   dependsOn,
   metrics: {

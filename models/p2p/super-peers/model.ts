@@ -13,6 +13,9 @@ export default defineModel({
   name: 'p2p/super-peers',
   title: 'Super-peer network: clusters of clients, flooding among super-peers',
   source: 'Yang and Garcia-Molina, Designing a super-peer network, ICDE 2003',
+  labels: `partners: Super-peers per cluster; uptime: Mean time to failure; ttl: Hop limit
+    aggregateLoad: Total traffic; superPeerLoad: Traffic per super-peer; clientLoad: Traffic per client
+    served: Availability`,
   parameters,
   dependsOn,
   metrics: {

@@ -12,6 +12,8 @@ export default defineModel({
   title: 'T-Man: gossip-based topology construction',
   source:
     'Jelasity, Montresor and Babaoglu, T-Man: gossip-based fast overlay topology construction, Computer Networks 53, 2009',
+  labels: `target: Topology; random: Random peers; view: View size; missing: Share of missing links
+    growth: Convergence speed`,
   parameters,
   dependsOn,
   metrics: {

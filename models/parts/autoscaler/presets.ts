@@ -25,7 +25,6 @@ const rulesOfHpa = {
   },
   scaleUpLimit: {
     value: '100% or to 4',
-    was: '100% or 4 per 15s',
     doc: 'Without a behavior field, each decision at most doubles the pods or goes to four (calculateScaleUpLimit).',
     source: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/podautoscaler/horizontal.go',
   },

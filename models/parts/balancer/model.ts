@@ -1,6 +1,6 @@
 import { system } from '../index.ts'
 
-const model = system({
+export default system({
   name: 'parts/balancer',
   title: 'Part: a load balancer',
   parts: {
@@ -11,5 +11,3 @@ const model = system({
   faults: [],
   run: { warmUp: 20, horizon: 220, replications: 10 },
 })
-
-export default { ...model, added: { ...model.added, faults: 'none', intensity: 1 } }

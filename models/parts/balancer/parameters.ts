@@ -7,7 +7,7 @@ import { balancing, policiesReading, reads } from '../../framework/policies/bala
 
 const byLatency = policiesReading('latency')
 
-const choosing = {
+export const ownParameters = {
   policy: policy(balancing, {
     default: 'least-loaded',
     doc: 'Load-balancing policy, which picks the service for each job.',
@@ -22,10 +22,6 @@ const choosing = {
     'Virtual nodes per service on the consistent-hash ring; more nodes spread the keys more evenly.',
     { max: 100_000 },
   ),
-}
-
-/** Parameters that results of earlier versions do not have; their defaults change nothing. */
-export const later = {
   load: {
     ...choice(
       ['all-jobs', 'own-calls'],
@@ -116,8 +112,6 @@ export const later = {
     doc: 'Whether all services are used when none is healthy; if false, jobs are rejected.',
   }),
 }
-
-export const ownParameters = { ...choosing, ...later }
 
 export type Settings = Resolved<typeof ownParameters>
 

@@ -11,7 +11,7 @@ import { withPresets } from '../../framework/systems/parts/presets.ts'
 import { Contribution, poolOf } from '../../framework/systems/calls/seen.ts'
 import { answer, failure, type Outcome, type Service } from '../../framework/systems/calls/service.ts'
 import type { Origin } from './channel.ts'
-import { check, dependsOn, followsCalls, later, ownParameters, type Settings } from './parameters.ts'
+import { check, dependsOn, followsCalls, ownParameters, type Settings } from './parameters.ts'
 import { presets } from './presets.ts'
 import { Proxy } from './proxy.ts'
 import { Rotation } from './rotation.ts'
@@ -176,7 +176,6 @@ export default definePart({
   name: 'balancer',
   title: 'Load balancer: passes each job to one of several services',
   parameters,
-  added: Object.fromEntries(Object.entries(later).map(([key, parameter]) => [key, parameter.default])),
   metrics,
   dependsOn,
   eachFor: { weights: 'calls' },

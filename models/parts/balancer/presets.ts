@@ -25,7 +25,6 @@ export const presets: Presets<typeof ownParameters> = {
       },
       retryOn: {
         value: 'down lost timed-out',
-        was: 'all',
         doc: 'proxy_next_upstream is "error timeout": a response goes to the client, whatever its status.',
         source: nginxProxy,
       },
@@ -43,7 +42,6 @@ export const presets: Presets<typeof ownParameters> = {
       maxFails: { value: 1, doc: 'With max_fails=1, a single failure makes a server unavailable.' },
       ejectOn: {
         value: 'down lost timed-out',
-        was: 'all',
         doc: 'Errors and time-outs always count as failures, and a status only if proxy_next_upstream lists it.',
       },
       detection: {
@@ -100,7 +98,6 @@ export const presets: Presets<typeof ownParameters> = {
       attempts: { value: 4, doc: 'retries is 3.' },
       nextServer: {
         value: 'redispatch',
-        was: 'other',
         doc: 'With option redispatch, a retry selects another server; under a hash policy only the last retry does.',
         alternatives: ['same', 'other'],
       },
@@ -110,7 +107,6 @@ export const presets: Presets<typeof ownParameters> = {
       },
       retryOn: {
         value: 'down',
-        was: 'all but timed-out',
         doc: 'retry-on is conn-failure: a request that has been sent is not retried.',
       },
       unavailable: {
@@ -158,7 +154,6 @@ export const presets: Presets<typeof ownParameters> = {
       },
       retryOn: {
         value: 'down lost timed-out 5xx',
-        was: 'all',
         doc: 'If there are retries, retry_on: 5xx covers server errors, resets, failed connections and per_try_timeout.',
         source: `${envoyDocs}/configuration/http/http_filters/router_filter`,
       },
@@ -182,7 +177,6 @@ export const presets: Presets<typeof ownParameters> = {
       maxFails: { value: 5, doc: 'consecutive_5xx is 5.' },
       ejectOn: {
         value: 'down lost timed-out 5xx',
-        was: 'all',
         doc: 'Failed connections, resets and time-outs count like 5xx responses; 429 and other 4xx do not count.',
       },
       detection: {

@@ -5,7 +5,7 @@ import { isOffered } from '../../framework/policies/balancing.ts'
 import { copyOfNote } from '../../framework/policies/note.ts'
 import type { Exchange } from '../../framework/systems/calls/exchange.ts'
 import { FaultGate } from '../../framework/systems/calls/fault-gate.ts'
-import { atHost, inExchange, type Job } from '../../framework/systems/calls/job.ts'
+import type { Job } from '../../framework/systems/calls/job.ts'
 import { asResponse, failure, type Failure, kindOf, type Outcome } from '../../framework/systems/calls/service.ts'
 import { Path } from '../../framework/systems/calls/steps.ts'
 import { isAmong, isUnsent } from '../../algorithms/retry/failures.ts'
@@ -164,7 +164,7 @@ export class Proxy implements CallContext {
   /** Whether the server does not answer a SYN, and the balancer has a time-out of its own for that. */
   private waitsToConnect({ job }: ProxiedJob, { service }: Server): boolean {
     const { connectTimeout, timeout, timeoutCoversConnect } = this.p
-    return connectTimeout < (timeoutCoversConnect ? timeout : Infinity) && FaultGate.isUnreachable(service, job[atHost])
+    return connectTimeout < (timeoutCoversConnect ? timeout : Infinity) && FaultGate.isUnreachable(service, job.host)
   }
 
   /** Makes the call of an attempt. */
@@ -196,7 +196,7 @@ export class Proxy implements CallContext {
   /** The way to a server for one attempt. That is a copy of the job, so no parallel call shares its exchange. */
   private carrying(exchange: Exchange, server: Server, job: Job): Path {
     return new Path(server.service, (attempt) => {
-      attempt[inExchange] = exchange
+      attempt.exchange = exchange
       if (this.rotation.policy.dispatch === undefined) return server.service.call(attempt)
       return this.dispatch(exchange, server, job, attempt)
     })
@@ -234,7 +234,7 @@ export class Proxy implements CallContext {
     const { job } = proxied
     let left = this.p.connectTimeout
     if (isWatchable(job)) job.watch((_, isLate) => isLate && left > 0 && this.onCallerTimeOut(proxied))
-    for (let pause = 1; left > 0 && FaultGate.isUnreachable(service, job[atHost]); left -= pause, pause *= 2)
+    for (let pause = 1; left > 0 && FaultGate.isUnreachable(service, job.host); left -= pause, pause *= 2)
       yield* this.sim.delay(Math.min(pause, left))
     const sends = left > 0 && !job.dropped
     this.hasConnectTimedOut ||= !sends && !job.dropped

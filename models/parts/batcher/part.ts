@@ -122,7 +122,6 @@ export default definePart({
   parameters,
   metrics,
   // These parameters came later. At these values they are left out of run ids, so stored results keep their ids.
-  added: { maxBytes: 'unlimited', inFlight: 'unlimited' },
   // With a limit in bytes it uses the size of jobs. The text says what happens if all jobs have the same size.
   looksAt: ({ maxBytes }) => (maxBytes < Infinity ? { size: 'never reaches maxBytes' } : {}),
   formulas: 'it forms batches',

@@ -130,25 +130,6 @@ export const parameters = withPresets(cacheKeys, presets)
 
 export type Settings = Resolved<typeof parameters>
 
-export const added = {
-  hitRatio: 'by keys',
-  lfuCounters: 'exact',
-  lfuDecay: 'unlimited',
-  timeToIdle: 'unlimited',
-  minUses: 1,
-  staleWhileRevalidate: 0,
-  backgroundUpdate: true,
-  staleIfError: 0,
-  leases: false,
-  lockAge: 'unlimited',
-  lockTimeout: 'unlimited',
-  lockPoll: 0,
-  locksExpired: true,
-  deletesOnError: false,
-  whenDown: 'fail',
-  persists: false,
-}
-
 const byKeys = { hitRatio: 'by keys' }
 const expiring = [{ timeToLive: { not: 'unlimited' } }, { ...byKeys, writes: 'expire' }]
 const locking = [{ ...byKeys, sharesFetch: true }, { leases: true }]

@@ -2,7 +2,7 @@ import { meanTime } from '../../framework/values/durations.ts'
 import { definePart } from '../../framework/systems/parts/part.ts'
 import { keptFor } from '../../framework/run-length/slow-times.ts'
 import { Cache, metrics } from './cache.ts'
-import { added, check, dependsOn, parameters } from './parameters.ts'
+import { check, dependsOn, parameters } from './parameters.ts'
 import { isFilling, role } from './long-run.ts'
 
 export { Cache }
@@ -13,7 +13,6 @@ export default definePart({
   parameters,
   metrics,
   slow: ({ timeToLive }) => [keptFor('the time to live of the cache', meanTime(timeToLive))],
-  added,
   dependsOn,
   looksAt: ({ writes, hitRatio, timeToLive }) => ({
     key:

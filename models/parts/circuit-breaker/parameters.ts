@@ -138,13 +138,6 @@ export const breakerKeys = {
 
 export type Settings = Resolved<typeof breakerKeys>
 
-const released = new Set(['trips', 'failures', 'window', 'opensFor', 'probes'])
-
-/** The parameters that the first release did not have, with their defaults. */
-export const added = Object.fromEntries(
-  Object.entries(breakerKeys).flatMap(([key, parameter]) => (released.has(key) ? [] : [[key, parameter.default]])),
-)
-
 /** Whether it is consecutive failures that open the breaker. */
 export const isInARow = (p: Settings): boolean =>
   p.trips === 'in-a-row' && p.failureRate === 'none' && p.period === 'none'

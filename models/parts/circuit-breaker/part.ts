@@ -9,7 +9,7 @@ import { Contribution, meanCount, observations } from '../../framework/systems/c
 import { answer, type Failure, failure, type Outcome, type Service } from '../../framework/systems/calls/service.ts'
 import { isAmong } from '../../algorithms/retry/failures.ts'
 import type { Breaker, Step } from '../../algorithms/circuit-breaker/breaker.ts'
-import { added, canOpen, check, dependsOn, breakerKeys } from './parameters.ts'
+import { canOpen, check, dependsOn, breakerKeys } from './parameters.ts'
 import { presets } from './presets.ts'
 import { breakerOf } from './rules.ts'
 
@@ -181,7 +181,6 @@ export default definePart({
   name: 'circuit-breaker',
   title: 'Rejects all calls for a while after too many have failed',
   parameters,
-  added,
   metrics,
   dependsOn,
   looksAt: () => ({}),

@@ -7,7 +7,7 @@ import { definePart, type Connections } from '../../framework/systems/parts/part
 import { mostClients, population } from '../../framework/parameters/arrivals/population.ts'
 import { choice } from '../../framework/model/definition.ts'
 import { byClassOfClients, describer } from '../../algorithms/clients/asking.ts'
-import { keyOfPrefix, needPrompt, tokensSent, withoutTokens } from '../../algorithms/clients/prompting.ts'
+import { keyOfPrefix, needPrompt, tokensSent } from '../../algorithms/clients/prompting.ts'
 import { ThinkingClients, thinkingParameters } from '../../algorithms/clients/thinking.ts'
 import { followWave } from './wave.ts'
 import { changingLoad, coveredByRequests } from '../../framework/systems/parts/formulas.ts'
@@ -56,7 +56,6 @@ export default definePart({
   name: 'closed-clients',
   title: 'Closed-loop clients with think time',
   parameters,
-  added: { class: 'none', wholeKeys: false, priority: 0, ...withoutTokens },
   dependsOn: needPrompt,
   metrics: requestMetrics,
   byClass: byClassOfClients,

@@ -6,7 +6,7 @@ import { type CallContext, TimedCall } from '../../framework/systems/calls/attem
 import { Copies } from '../../framework/systems/calls/copies.ts'
 import { FaultGate } from '../../framework/systems/calls/fault-gate.ts'
 import { hosts } from '../../framework/systems/calls/host.ts'
-import { atHost, isProbe, Job } from '../../framework/systems/calls/job.ts'
+import { Job } from '../../framework/systems/calls/job.ts'
 import { type PartOptions, readOptions } from '../../framework/systems/parts/options.ts'
 import { definePart } from '../../framework/systems/parts/part.ts'
 import { withPresets } from '../../framework/systems/parts/presets.ts'
@@ -130,9 +130,9 @@ export class HealthCheck {
     const { sim, p } = this
     const job = new Job(this.asked++, sim.now)
     job.kind = p.class[0]?.name ?? 'check'
-    job[isProbe] = true
+    job.isProbe = true
     const host = hosts.get(this)
-    if (host !== undefined) job[atHost] = host
+    if (host !== undefined) job.host = host
     return new TimedCall(this.calling, service, job, sim.deadline(p.timeout ?? p.every)).wait
   }
 
@@ -160,7 +160,6 @@ export default definePart({
   name: 'health-check',
   title: 'Probes services, and removes failing ones from a load balancer',
   parameters,
-  added: { failsOpen: true, class: 'none', failOn: 'all' },
   metrics,
   looksAt: () => ({}),
   affects: ({ failsOpen }) => ({ failsClosed: !failsOpen }),

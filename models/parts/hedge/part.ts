@@ -136,7 +136,6 @@ export default definePart({
   title: 'Sends a second request when the first is slow',
   parameters,
   metrics,
-  added: { retryOn: 'auto', maxTokens: 'unlimited', tokenRatio: 0.1, returns: false, attemptCap: 'unlimited' },
   dependsOn: {
     more: hedging,
     returns: hedging,

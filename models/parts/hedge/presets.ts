@@ -9,10 +9,9 @@ export const presets = {
     source: 'https://github.com/grpc/proposal/blob/master/A6-client-retries.md',
     sets: {
       more: { value: 3, doc: 'maxAttempts has no default; it is 4 in the example of the proposal.' },
-      attemptCap: { value: 5, was: 'unlimited', doc: 'Clients treat a maxAttempts above 5 as 5 by default.' },
+      attemptCap: { value: 5, doc: 'Clients treat a maxAttempts above 5 as 5 by default.' },
       returns: {
         value: true,
-        was: false,
         doc: 'Each attempt is balanced anew, so it may reach the same server again.',
       },
       after: { value: '500ms', doc: 'hedgingDelay is 0.5 s in the example.' },

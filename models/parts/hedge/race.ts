@@ -1,6 +1,6 @@
 import type { EventHandle, Once, Simulation } from '../../../engine/index.ts'
 import { type Cancels, AbandonableCall } from '../../framework/systems/calls/attempt.ts'
-import { atHost, type Job } from '../../framework/systems/calls/job.ts'
+import type { Job } from '../../framework/systems/calls/job.ts'
 import type { Outcome, Service } from '../../framework/systems/calls/service.ts'
 import { type FailureKinds, isAmong } from '../../algorithms/retry/failures.ts'
 import type { Throttle } from '../../algorithms/retry/throttle.ts'
@@ -88,7 +88,7 @@ export class Race {
     const { sim, after } = this.rules
     if (after === Infinity) return
     const expire = (): void => {
-      const host = this.job[atHost]
+      const host = this.job.host
       if (host?.isPaused === true) return host.whenRunning(() => this.timer === timer && expire())
       this.timer = undefined
       this.sendNext(false)

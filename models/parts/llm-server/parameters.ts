@@ -58,12 +58,6 @@ const derivable = Object.fromEntries(
 
 export const parameters = withPresets({ ...ofServer, ...derivable, ...sheetParameters }, presets)
 
-/** Parameters added later, each with the value that keeps the earlier behaviour and run ids: see `Model.added`. */
-export const added = {
-  providerCaching: true,
-  ...Object.fromEntries(Object.entries(sheetParameters).map(([name, parameter]) => [name, parameter.default])),
-}
-
 type Given = Resolved<typeof parameters>
 
 /** The name of the first data-sheet parameter that differs from its default, if any. */

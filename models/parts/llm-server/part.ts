@@ -1,6 +1,6 @@
 import { definePart } from '../../framework/systems/parts/part.ts'
 import { flow } from './capacity.ts'
-import { added, check, parameters, settingsOf } from './parameters.ts'
+import { check, parameters, settingsOf } from './parameters.ts'
 import { requestMetrics } from './request-seen.ts'
 import { metrics } from './seen.ts'
 import { LlmServer } from './server.ts'
@@ -14,7 +14,6 @@ export default definePart({
   caution:
     'Every prompt is new unless the clients state prefixTokens.\nTo compare with a load test that repeats its prompts, set that to the repeated length, or expect errors of 30 % and more.',
   parameters,
-  added,
   check,
   metrics,
   byClass: { metrics: Object.keys(requestMetrics) as (keyof typeof requestMetrics)[] },

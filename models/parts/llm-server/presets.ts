@@ -113,17 +113,9 @@ const vllm: Preset = {
 /** @param origin where the fitted constants come from, as a sentence */
 function fitted({ model, maxContext, sheet, stepTime, overhead, cv }: Server, origin: string): Preset {
   const derived = derive(sheet)
-  const before: Partial<Derived> = {
-    maxSequences: 128,
-    maxBatchTokens: 2048,
-    cacheTokens: derive({ ...sheet, gpuMemoryShare: 0.9 }).cacheTokens,
-  }
   const rows = derivedNames
     .filter((name) => derived[name] > 0)
-    .map((name) => [
-      name,
-      { value: name.endsWith('Time') ? time(derived[name]) : derived[name], was: before[name], ...origins[name] },
-    ])
+    .map((name) => [name, { value: name.endsWith('Time') ? time(derived[name]) : derived[name], ...origins[name] }])
   return {
     product: `vLLM with ${model} on ${sheet.gpus} H100`,
     version: vllm.version,

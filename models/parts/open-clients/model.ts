@@ -5,6 +5,7 @@ export default defineModel({
   name: 'parts/open-clients',
   title: 'Part: open-loop clients',
   source: 'Heffes and Lucantoni, IEEE Journal on Selected Areas in Communications 4 (1986), for arrivals in bursts',
+  labels: `rate: Requests per second`,
   parameters: {
     rate: arrivalPattern({ default: 20, doc: 'Arrival rate of requests: constant (Poisson) or varying over time.' }),
     span: duration('10s', 'Length of the intervals in which requests are counted.', { above: 0 }),
@@ -14,7 +15,6 @@ export default defineModel({
       'Fraction of the requests in the class `urgent`, which the server takes before the class `batch`; 0: no classes.',
     ),
   },
-  added: { urgent: 0 },
   metrics: {
     dispersion: {
       unit: '1',

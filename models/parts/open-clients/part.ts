@@ -8,7 +8,7 @@ import { definePart, type Connections } from '../../framework/systems/parts/part
 import { arrivalPattern } from '../../framework/model/definition.ts'
 import { Arrivals, arrivingParameters } from '../../algorithms/clients/arriving.ts'
 import { askingParameters, byClassOfClients, describer } from '../../algorithms/clients/asking.ts'
-import { keyOfPrefix, needPrompt, tokensSent, withoutTokens } from '../../algorithms/clients/prompting.ts'
+import { keyOfPrefix, needPrompt, tokensSent } from '../../algorithms/clients/prompting.ts'
 import { changingLoad, coveredByRequests } from '../../framework/systems/parts/formulas.ts'
 
 const parameters = {
@@ -59,7 +59,6 @@ export default definePart({
   name: 'open-clients',
   title: 'Open-loop clients: requests arrive at a given rate',
   parameters,
-  added: { class: 'none', wholeKeys: false, priority: 0, pace: 1, ...withoutTokens },
   dependsOn: needPrompt,
   metrics: requestMetrics,
   byClass: byClassOfClients,

@@ -32,15 +32,6 @@ export default definePart({
   parameters,
   metrics,
   byClass: { metrics: ['meanWait', 'meanTime', 'done', 'dead'] },
-  added: {
-    backoffFactor: 1,
-    backoffCap: 'unlimited',
-    requeue: 'back',
-    discipline: 'fifo',
-    prefetch: 1,
-    partitions: 0,
-    whenFull: 'reject',
-  },
   dependsOn: {
     late: { visibility: { not: 'unlimited' } },
     backoffFactor: { pause: { not: 'unlimited' } },

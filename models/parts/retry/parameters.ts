@@ -90,26 +90,6 @@ export const ownParameters = {
 
 export type Settings = Resolved<typeof ownParameters>
 
-/** Parameters added later, each with the value that keeps the earlier behaviour and run ids: see `Model.added`. */
-export const added = {
-  retryAfter: false,
-  maxRetryAfter: 'unlimited',
-  retryAfterIsMinimum: false,
-  retryOn: 'all',
-  retriesWrites: true,
-  nextServer: 'any',
-  budgetOf: 'requests',
-  budgetWindow: 10,
-  budgetReserve: 1,
-  concurrentRetries: 'unlimited',
-  quota: 'unlimited',
-  retryCost: 5,
-  timeoutCost: 10,
-  maxTokens: 'unlimited',
-  tokenRatio: 0.1,
-  attemptCap: 'unlimited',
-}
-
 const retries = { attempts: { not: 1 } }
 const backsOff = { backoff: ['fixed', 'linear', 'exponential'] }
 const hasWindow = { budget: { not: 'unlimited' }, budgetOf: ['requests', 'successes'] }

@@ -8,10 +8,10 @@ import { type Connections, definePart } from '../../framework/systems/parts/part
 import { withPresets } from '../../framework/systems/parts/presets.ts'
 import { poolOf } from '../../framework/systems/calls/seen.ts'
 import { type Failure, failure, Occupied, type Outcome, type Service } from '../../framework/systems/calls/service.ts'
-import { type BackingOff, type Backoff, startBackoff } from '../../algorithms/retry/backoff.ts'
+import { type Backoff, startBackoff } from '../../algorithms/retry/backoff.ts'
 import { isAll } from '../../algorithms/retry/failures.ts'
 import { Limits } from './limits.ts'
-import { added, check, dependsOn, ownParameters, type Settings } from './parameters.ts'
+import { check, dependsOn, ownParameters, type Settings } from './parameters.ts'
 import { presets } from './presets.ts'
 import { metrics, observe, type Seen } from './seen.ts'
 import { isSelective, SelectiveTries } from './selective-tries.ts'
@@ -30,8 +30,6 @@ export class Retry extends Occupied implements Service {
   readonly classes: Host['classes']
   /** Its back-off policy. */
   readonly backoff: Backoff
-  /** Draws the back-off after a time-out, s; Infinity if the policy gives up. Released programs may call it. */
-  readonly pause = (who: BackingOff): number => this.backoff.next(who, this.late) ?? Infinity
   /** The failure that a caller gets on a time-out. */
   readonly late: Failure
   readonly cancels: Cancels
@@ -92,7 +90,6 @@ export default definePart({
   name: 'retry',
   title: 'Retries calls that fail or time out',
   parameters,
-  added,
   metrics,
   byClass: { parameters: ['attempts', 'timeout', 'deadline', 'retryOn'], metrics: ['tries', 'timedOut', 'gaveUp'] },
   dependsOn,

@@ -8,10 +8,9 @@ export const libraries = {
     ...grpc,
     sets: {
       ...grpc.sets,
-      attemptCap: { ...grpc.sets.attemptCap, was: 'unlimited' },
+      attemptCap: grpc.sets.attemptCap,
       retryOn: {
         value: 'down lost 502 503 504',
-        was: 'all but timed-out limited',
         doc: 'retryableStatusCodes is UNAVAILABLE in the example: a failed connection, or one of these statuses. A rate limit counts as RESOURCE_EXHAUSTED.',
       },
     },
@@ -44,7 +43,6 @@ export const libraries = {
       jitter: { value: 'full', doc: 'Each back-off is multiplied by a random factor from 0 to 1.' },
       retryOn: {
         value: 'down lost timed-out 429 500 502 503 504',
-        was: 'all',
         doc: 'Connection errors, time-outs, throttling and the transient statuses are retried.',
       },
       quota: { value: 500, doc: 'Each client has a retry quota of 500 tokens, which only successful calls refill.' },
@@ -142,7 +140,6 @@ const sets: Preset<keyof typeof ownParameters>['sets'] = {
   attempts: { value: 3, doc: 'maxRetries is 2.' },
   retryOn: {
     value: 'down lost timed-out 408 409 429 5xx',
-    was: 'all',
     doc: 'Connection errors, time-outs and these statuses are retried.',
   },
   timeout: { value: '10min', doc: 'timeout is 10 minutes for each attempt.' },

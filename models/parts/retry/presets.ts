@@ -21,7 +21,6 @@ export const presets = {
       backoff: { value: 'none', doc: 'The next server is tried at once.', alternatives: [] },
       retryOn: {
         value: 'down lost timed-out',
-        was: 'all but limited',
         doc: 'proxy_next_upstream is "error timeout": a response goes to the client, whatever its status.',
       },
       retriesWrites: {
@@ -58,7 +57,6 @@ export const presets = {
       jitter: { value: 'full', doc: 'The back-off has full jitter.' },
       retryOn: {
         value: 'down lost timed-out 5xx',
-        was: 'all but limited',
         doc: 'retry_on: 5xx covers server errors, resets, failed connections and per_try_timeout, but no 4xx status.',
       },
       concurrentRetries: {

@@ -1,7 +1,6 @@
 import type { Begun, EndListener } from '../../../engine/index.ts'
 import { brokenInvariant } from '../../framework/model/audit.ts'
 import { type CallContext, TimedCaller } from '../../framework/systems/calls/attempt.ts'
-import { atHost } from '../../framework/systems/calls/job.ts'
 import type { Failure, Outcome, Service } from '../../framework/systems/calls/service.ts'
 import type { BackingOff, Backoff } from '../../algorithms/retry/backoff.ts'
 import type { Limits } from './limits.ts'
@@ -58,7 +57,7 @@ export class Tries extends TimedCaller<Host> implements EndListener<Outcome>, Ba
   protected resume(): void {
     const { host, job, p } = this
     const { sim, next } = host
-    if (job[atHost]?.isPaused === true) return this.resumeAfterPause()
+    if (job.host?.isPaused === true) return this.resumeAfterPause()
     const deadline = this.times?.deadline ?? Infinity
     for (;;) {
       // There was no time for another one, and the caller has waited in vain.
@@ -76,7 +75,7 @@ export class Tries extends TimedCaller<Host> implements EndListener<Outcome>, Ba
   }
 
   private resumeAfterPause(): void {
-    this.job[atHost]!.whenRunning(() => this.done || this.resume())
+    this.job.host!.whenRunning(() => this.done || this.resume())
   }
 
   /** Takes the outcome of an attempt with a time-out or deadline; `ended` takes that of an attempt without one. */

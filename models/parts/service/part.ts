@@ -118,7 +118,6 @@ class ServiceCopy extends EndpointStation {
   }
 }
 
-const added = { discipline: 'fifo', admission: 'all' }
 const hasThreads = { threads: { not: 'unlimited' } }
 const dependsOn = { ...cpuDependsOn, queueLimit: hasThreads, discipline: hasThreads }
 
@@ -137,7 +136,6 @@ function declare(given: PartOf): Partial<PartKind> {
         ...Object.fromEntries(pools.flatMap((key) => Object.entries(prefixed(key, poolMetrics)))),
       },
     }),
-    added: { ...added, 'client.replicas': 'unlimited', 'client.inStep': false },
     signs: { ...cpuSigns, ...(countsTries && { 'client.tries': { timesUsual: 1.3, says: 'retries increase' } }) },
     check(p) {
       const client = ownOptions(clientParameters, p, 'client.') as ClientSettings
@@ -163,7 +161,6 @@ export default definePart({
   metrics,
   dependsOn: { ...dependsOn, ...clientDependsOn },
   declare,
-  added,
   looksAt: (p) => ({ ...traitsOfDiscipline(p.discipline), ...traitsOfAdmission(p.admission) }),
   signs: cpuSigns,
   places: 'copies',

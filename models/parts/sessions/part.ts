@@ -8,7 +8,7 @@ import { definePart, type Connections } from '../../framework/systems/parts/part
 import { arrivalPattern, law } from '../../framework/model/definition.ts'
 import { Arrivals, arrivingParameters } from '../../algorithms/clients/arriving.ts'
 import { byClassOfClients, describer } from '../../algorithms/clients/asking.ts'
-import { keyOfPrefix, needPrompt, tokensSent, withoutTokens } from '../../algorithms/clients/prompting.ts'
+import { keyOfPrefix, needPrompt, tokensSent } from '../../algorithms/clients/prompting.ts'
 import { ThinkingClients, thinkingParameters } from '../../algorithms/clients/thinking.ts'
 import { changingLoad, coveredByRequests } from '../../framework/systems/parts/formulas.ts'
 import { valuesOf } from '../../framework/values/durations.ts'
@@ -117,7 +117,6 @@ export default definePart({
   name: 'sessions',
   title: 'User sessions: clients arrive, send a series of requests, and leave',
   parameters,
-  added: { class: 'none', wholeKeys: false, priority: 0, pace: 1, ...withoutTokens },
   dependsOn: needPrompt,
   metrics,
   byClass: byClassOfClients,

@@ -3,7 +3,7 @@ import type { Simulation } from '../../../engine/index.ts'
 import { Admitter, type Admitting, type ArrivingJob, type ChosenAdmission } from '../../framework/policies/admission.ts'
 import { copyOfNote } from '../../framework/policies/note.ts'
 import type { Caller, Exchange, Reply, Responder } from '../../framework/systems/calls/exchange.ts'
-import { inExchange, type Job } from '../../framework/systems/calls/job.ts'
+import type { Job } from '../../framework/systems/calls/job.ts'
 import { poolOf } from '../../framework/systems/calls/seen.ts'
 
 /** What a responder needs of its station. */
@@ -88,9 +88,9 @@ export class Stay {
   constructor(responder: StationResponder, job: Job) {
     this.responder = responder
     this.job = job
-    this.exchange = job[inExchange]?.server === responder ? job[inExchange] : undefined
+    this.exchange = job.exchange?.server === responder ? job.exchange : undefined
     // The calls that the station makes for this job must not answer in its place.
-    if (this.exchange !== undefined) job[inExchange] = undefined
+    if (this.exchange !== undefined) job.exchange = undefined
   }
 
   /** Whether the policy admits it. */

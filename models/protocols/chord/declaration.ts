@@ -4,6 +4,7 @@ import { count, duration, rate, times } from '../../framework/model/definition.t
 export const declaration = {
   title: 'Chord as a protocol',
   source: 'Stoica et al., Chord, IEEE/ACM Transactions on Networking 11(1), 2003, figures 5 and 6',
+  labels: `wrongShare: Share of wrong answers`,
   parameters: {
     nodes: count(256, 'nodes', 'Number of hosts, N.', { max: 1_000_000 }),
     successors: count(8, 'entries', 'Length of the successor list, r.', { max: 64 }),

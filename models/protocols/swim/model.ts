@@ -28,6 +28,8 @@ export default defineModel({
   name: 'protocols/swim',
   title: 'SWIM group membership',
   source: 'Das, Gupta and Motivala, SWIM, DSN 2002, sections 3.1 and 4.1',
+  labels: `period: Protocol period; helpers: Ping-reqs per probe; spread: Piggyback factor
+    meanRemoval: Mean time to removal`,
   parameters: {
     members: count(16, 'members', 'Number of members of the group, n.', { min: 3, max: 2000 }),
     period: duration('1s', 'Protocol period: the time between the probes of a member, T.', { above: 0 }),

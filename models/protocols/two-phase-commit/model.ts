@@ -11,6 +11,9 @@ export default defineModel({
   name: 'protocols/two-phase-commit',
   title: 'Two-phase commit with crashes',
   source: 'Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems (1987), ch. 7',
+  labels: `noVote: Probability of a no vote; forcedWrite: Time of a forced write; commitShare: Share of commits
+    meanDoubt: Mean time in doubt; meanBlocked: Mean time blocked; meanDowntime: Downtime of the coordinator
+    inDoubt: Transactions in doubt`,
   parameters: {
     participants: count(3, 'participants', 'Number of participants in each transaction, n.', { max: 100_000 }),
     transactionRate: rate('50/s', 'Poisson arrival rate of transactions.'),

@@ -10,6 +10,7 @@ export default defineModel({
   title: 'Closed network of stations, with mean value analysis',
   source:
     'Reiser and Lavenberg, JACM 27(2), 1980; Gunther, Analyzing Computer System Performance with Perl::PDQ (2011)',
+  labels: `population: Customers`,
   parameters,
   metrics: {
     throughput: { unit: '1/s', best: 'largest', doc: 'Requests completed per second, X.' },

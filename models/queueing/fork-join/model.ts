@@ -8,6 +8,7 @@ export default defineModel({
   name: 'queueing/fork-join',
   title: 'Fork-join and barrier',
   source: 'Nelson and Tantawi, IEEE Transactions on Computers 37(6), 1988',
+  labels: `task: Task time; branches: Parallel tasks; meanSyncDelay: Mean synchronisation delay`,
   parameters,
   metrics: {
     meanResponse: { unit: 's', doc: 'Mean response time of a job, from fork to join, R.' },

@@ -10,6 +10,8 @@ export default defineModel({
   name: 'queueing/machine-repair',
   title: 'Machine repair: a closed queue, M/M/c//N',
   source: 'Kleinrock, Queueing Systems vol. 1 (1975), section 3.8',
+  labels: `working: Time to failure; repair: Repair time; repairmen: Repairers; meanDownTime: Mean downtime
+    meanWorking: Working machines`,
   parameters,
   metrics: {
     throughput: { unit: '1/s', best: 'largest', doc: 'Repairs per second, X.' },

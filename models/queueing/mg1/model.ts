@@ -7,6 +7,7 @@ export default defineModel({
   name: 'queueing/mg1',
   title: 'M/G/1 queue: the cost of variable service times',
   source: 'Kleinrock, Queueing Systems vol. 1 (1975), ch. 5',
+  labels: `service: Service time; waitProbability: Probability of waiting`,
   parameters: {
     arrivalRate: rate(0.8, 'Poisson arrival rate, lambda.'),
     service: times('erlang(4, 1s)', 'Distribution of the service time, S.', { above: 0 }),

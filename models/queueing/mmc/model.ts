@@ -13,6 +13,7 @@ export default defineModel({
   name: 'queueing/mmc',
   title: 'M/M/c queue',
   source: 'Kleinrock, Queueing Systems vol. 1 (1975), ch. 3',
+  labels: `waitProbability: Probability of waiting`,
   parameters: {
     arrivalRate: arrivalPattern({ default: 8, doc: 'Poisson arrival rate, lambda.' }),
     serviceRate: rate(1, 'Service rate of one server, mu.'),

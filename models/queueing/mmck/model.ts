@@ -11,6 +11,7 @@ export default defineModel({
   name: 'queueing/mmck',
   title: 'Finite queue: M/M/c/K and loss systems',
   source: 'Kleinrock, Queueing Systems vol. 1 (1975), ch. 3',
+  labels: `blocking: Blocking probability`,
   parameters,
   metrics: {
     blocking: {

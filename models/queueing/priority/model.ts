@@ -44,6 +44,7 @@ export default defineModel({
   name: 'queueing/priority',
   title: 'Priorities, with and without preemption',
   source: 'Cobham, Operations Research 2(1), 1954; Kleinrock, Queueing Systems vol. 2 (1976), ch. 3',
+  labels: `bulkRate: Bulk arrival rate; normalRate: Normal arrival rate; urgentRate: Urgent arrival rate`,
   parameters,
   dependsOn: { bulkService: { bulkRate: { not: 0 } } },
   metrics: {

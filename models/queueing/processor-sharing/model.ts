@@ -16,9 +16,9 @@ export default defineModel({
   title: 'Processor sharing and other scheduling disciplines',
   source:
     'Kleinrock, Queueing Systems vol. 2 (1976), ch. 4; Kelly, Reversibility and Stochastic Networks (1979), ch. 3',
+  labels: `shortSlowdown: Slowdown of short jobs; longSlowdown: Slowdown of long jobs`,
   parameters,
   dependsOn: { quantum: { discipline: 'round-robin' } },
-  newer: ['p99Slowdown'],
   metrics: {
     meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure, T.' },
     p99TimeInSystem: { unit: 's', doc: '99th percentile of the time in system.', quantile: 0.99 },

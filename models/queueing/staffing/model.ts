@@ -8,6 +8,7 @@ export default defineModel({
   name: 'queueing/staffing',
   title: 'Square-root staffing: how many servers for a large load',
   source: 'Halfin and Whitt, Operations Research 29(3), 1981',
+  labels: `grade: Service grade`,
   parameters,
   metrics: {
     servers: { unit: 'servers', best: 'none', doc: 'Number of servers given by the square-root staffing rule, c.' },

@@ -7,6 +7,8 @@ export default defineModel({
   name: 'queueing/tandem',
   title: 'Three stations in series: an open Jackson network',
   source: 'Jackson, Operations Research 5(4), 1957',
+  labels: `firstCustomers: Customers at the first station; secondCustomers: Customers at the second station
+    thirdCustomers: Customers at the third station; emptyProbability: Share of time empty`,
   parameters,
   metrics: {
     meanCustomers: { unit: 'customers', best: 'smallest', doc: 'Time-average number of customers in the network, L.' },

@@ -8,6 +8,7 @@ export default defineModel({
   name: 'rpc/optimistic-update',
   title: 'Optimistic updates of one row with back-off and jitter',
   source: 'Brooker, "Exponential backoff and jitter", AWS Architecture Blog (2015)',
+  labels: `jitter: Jitter|# jitter; calls: Total attempts`,
   parameters,
   metrics: {
     calls: {

@@ -11,6 +11,7 @@ export default defineModel({
   title: 'A client stub that hides replication',
   source:
     'Tanenbaum and van Steen, Distributed Systems (2007), section 3.3: client-side software for distribution transparency',
+  labels: `pass: Replies awaited; messages: Requests per call`,
   parameters,
   dependsOn: { rebinding: { calling: 'one' }, meanDown: { meanUp: { not: 'unlimited' } } },
   metrics: {

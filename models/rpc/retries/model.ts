@@ -13,6 +13,7 @@
  * - `wires.ts` carries the messages, and `resets.ts` tells a client over TCP that its server has crashed.
  * - `ledger.ts` records finished calls, and `diagram.ts` shows them in the explorer.
  * - `parameters.ts` and `presets.ts` have the parameters and the preset for gRPC, and `pace.ts` the load and the time scales.
+ * - `presentation.ts` has the labels, the groups of parameters and the main metrics.
  * - `formulas.ts` chooses the closed forms that apply, from `theory.ts` and `schedule.ts`. `storm.ts` has the fixed
  *   points of a retry storm. `validation.ts` and `storm-claims.ts` have the claims.
  * @module
@@ -39,17 +40,12 @@ import {
   serverCount,
   type Settings,
 } from './parameters.ts'
+import { presentation } from './presentation.ts'
 import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import { pace, stormRisk } from './pace.ts'
 import { Channel, onLinks, onNetwork } from './wires.ts'
 import { callsFailAlone, covered, formulas } from './formulas.ts'
-import {
-  classMetrics,
-  classNames,
-  forAnyWorkload,
-  unboundedTimes,
-  withoutClasses,
-} from '../../algorithms/clients/workload-keys.ts'
+import { classMetrics, forAnyWorkload, unboundedTimes } from '../../algorithms/clients/workload-keys.ts'
 import type { Loop } from '../../algorithms/clients/workload.ts'
 import { unsharedChannel, watchResets } from './resets.ts'
 
@@ -57,19 +53,8 @@ export default defineModel({
   name: 'rpc/retries',
   title: 'Remote procedure calls with retransmission',
   source: 'Birrell and Nelson, "Implementing remote procedure calls", ACM TOCS 2(1), 1984',
+  ...presentation,
   parameters,
-  newer: ['waitsForDeadline', 'replicas', 'timeoutPolicy', ...classNames],
-  added: {
-    like: 'none',
-    errorShare: 0,
-    maxTokens: 'unlimited',
-    tokenRatio: 0.1,
-    attemptCap: 'unlimited',
-    waitsForDeadline: false,
-    ...withoutClasses,
-    replicas: 1,
-    timeoutPolicy: 'fixed',
-  },
   network: {
     roles: {
       clients: (p) => (isOpen(p) ? openLoopHosts : p.clients),

@@ -11,6 +11,7 @@
  * - `clients.ts` opens connections, and `connection.ts` has the state of a connection. `sockets.ts` carries the
  *   messages over a network, whose faults can break connections.
  * - `parameters.ts` has the parameters and the preset for Linux. `lanes.ts` shows connections in the explorer.
+ * - `presentation.ts` has the labels, the groups of parameters and the main metrics.
  * - `theory.ts` has the closed forms, and `validation.ts` the claims that the simulation is checked against.
  * @module
  */
@@ -33,17 +34,16 @@ import {
   repeatsSyn,
   effective,
 } from './parameters.ts'
+import { presentation } from './presentation.ts'
 import { makeServer } from './server.ts'
 import { covered, jobTimes, load, pace, slow, steadyState, withMissesByClass } from './theory.ts'
 import {
   classMetrics,
-  classNames,
   classProblem,
   forAnyWorkload,
   ofEachClass,
   unboundedTimes,
   withSuccess,
-  withoutClasses,
 } from '../../algorithms/clients/workload-keys.ts'
 import { unbuildable } from './architectures.ts'
 
@@ -58,35 +58,8 @@ export default defineModel({
   title: 'Server architectures: iterative, concurrent and super-server',
   source:
     'Comer and Stevens, Internetworking with TCP/IP vol. 3 (1993), ch. 8; Baskett, Chandy, Muntz, Palacios, JACM 22(2), 1975',
+  ...presentation,
   parameters,
-  newer: [
-    'lastSynWaits',
-    'connectTimeout',
-    'timerTick',
-    'admission',
-    'brokenAfter',
-    'reconnectDelay',
-    'success',
-    'load',
-    ...classNames,
-  ],
-  added: {
-    sizing: 'fixed',
-    sizingInterval: 1,
-    requestSize: 500,
-    replySize: 10_000,
-    like: 'none',
-    extraBacklog: 0,
-    backlogCap: 'unlimited',
-    synLinear: 0,
-    lastSynWaits: false,
-    connectTimeout: 'unlimited',
-    timerTick: 0,
-    admission: 'all',
-    brokenAfter: 10,
-    reconnectDelay: 1,
-    ...withoutClasses,
-  },
   network: {
     roles: { clients: (p) => closedClients(p) || openLoopHosts, server: 1 },
     optional: true,

@@ -70,6 +70,7 @@ export default defineModel({
   name: 'servers/out-of-band',
   title: 'Urgent data: in band, in TCP urgent mode or on a separate port',
   source: 'Cobham, Operations Research 2(1), 1954; Tanenbaum and van Steen, Distributed Systems (2007), section 3.4',
+  labels: `channel: Channel for urgent data; bulkRate: Bulk messages per second`,
   parameters,
   dependsOn: { wirePriority: { channel: 'separate-port' } },
   metrics: {

@@ -11,6 +11,8 @@ export default defineModel({
   title: 'Stateless and stateful servers, leases, soft state',
   source:
     'Gray and Cheriton, "Leases: an efficient fault-tolerant mechanism for distributed file cache consistency", SOSP 1989',
+  labels: `sharing: Clients per file; term: Lease term; relativeLoad: Relative consistency traffic
+    records: Leases or callbacks`,
   parameters,
   dependsOn,
   metrics: {

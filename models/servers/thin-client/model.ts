@@ -18,6 +18,7 @@ export default defineModel({
   title: 'Thin clients: many round trips or many bytes',
   source:
     'Lai and Nieh, "On the performance of wide-area thin-client computing", ACM TOCS 24(2), 2006; Jackson, Operations Research 5(4), 1957',
+  labels: `quota: Quota per client; faultyRate: Request rate of the faulty client; room: Admission limit`,
   parameters,
   dependsOn,
   metrics: {

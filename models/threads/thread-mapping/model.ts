@@ -8,6 +8,7 @@ export default defineModel({
   name: 'threads/thread-mapping',
   title: 'Mapping user threads to kernel threads and cores',
   source: 'Anderson, Bershad, Lazowska, Levy, Scheduler activations, TOCS 10(1), 1992',
+  labels: `mapping: Threading model; cpu: CPU time per step; meanCycle: Mean cycle time`,
   parameters,
   dependsOn,
   metrics: {

@@ -10,6 +10,7 @@
  * - `models/algorithms/cores/cores.ts` schedules the bursts: the run queue, time slices and context switches.
  * - `models/algorithms/clients/workload.ts` has the clients and the classes of requests.
  * - `parameters.ts` has the parameters and the preset for Java.
+ * - `presentation.ts` has the labels, the groups of parameters and the main metrics.
  * - `theory.ts` has the closed forms, and `validation.ts` the claims that the simulation is checked against.
  * @module
  */
@@ -18,18 +19,17 @@ import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import { defineModel } from '../../framework/model/definition.ts'
 import { closedForms } from '../../algorithms/formulas/closed-forms.ts'
 import { isOpen, parameters, type ThreadPool } from './parameters.ts'
+import { presentation } from './presentation.ts'
 import { Pool } from './pool.ts'
 import { covered, offeredLoad, openQueues, pace, patience, steadyState, tippingPoint } from './theory.ts'
 import {
   averaged,
   classMetrics,
-  classNames,
   classProblem,
   forAnyWorkload,
   ofEachClass,
   unboundedTimes,
   withSuccess,
-  withoutClasses,
 } from '../../algorithms/clients/workload-keys.ts'
 import { requestMetrics } from '../../framework/metrics/account.ts'
 
@@ -38,21 +38,8 @@ export default defineModel({
   title: 'Thread pool on a multicore machine',
   source:
     'Gunther, Analyzing Computer System Performance with Perl::PDQ (2011); Kleinrock, Queueing Systems (1975, 1976)',
+  ...presentation,
   parameters,
-  newer: ['admission', 'preemptionCost', 'success', ...classNames],
-  added: {
-    discipline: 'fifo',
-    sizing: 'fixed',
-    sizingInterval: 1,
-    like: 'none',
-    growth: 'on-demand',
-    coreThreads: 'unlimited',
-    coreTimeOut: false,
-    whenFull: 'reject',
-    admission: 'all',
-    ...withoutClasses,
-    preemptionCost: 0,
-  },
   dependsOn: {
     sizingInterval: { sizing: { not: 'fixed' } },
     clients: { load: 'closed' },

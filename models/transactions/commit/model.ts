@@ -9,6 +9,7 @@ export default defineModel({
   name: 'transactions/commit',
   title: 'Transactions as a general recovery mechanism (QuickSilver)',
   source: 'Haskin, Malachi, Sawdon and Chan, "Recovery management in QuickSilver", ACM TOCS 6(1), 1988',
+  labels: `time: Transaction time; writes: Log writes`,
   parameters,
   dependsOn: { revolution: { log: 'disk' }, logBlock: { log: 'disk' } },
   metrics: {

@@ -9,6 +9,8 @@ export default defineModel({
   name: 'transactions/orphans',
   title: 'Cleaning up the orphaned resources of crashed clients',
   source: 'Haskin, Malachi, Sawdon and Chan, "Recovery management in QuickSilver", ACM TOCS 6(1), 1988',
+  labels: `cleanup: Clean-up mechanism; rate: Crashes per second; orphans: Orphaned resources; delay: Clean-up delay
+    halfDone: Share of partial writes`,
   parameters,
   dependsOn,
   metrics: {

@@ -12,6 +12,8 @@ export default defineModel({
   name: 'transactions/two-phase-commit',
   title: 'Two-phase commit',
   source: 'Mohan, Lindsay and Obermarck, "Transaction management in the R* distributed database", TODS 11(4), 1986',
+  labels: `presumed: Presumed outcome|presumed #; time: Commit time; messages: Messages per transaction
+    writes: Log writes`,
   parameters,
   metrics: {
     time: { unit: 's', doc: 'Mean time from the start of a commit until its outcome is decided.' },

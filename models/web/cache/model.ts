@@ -8,6 +8,7 @@ export default defineModel({
   name: 'web/cache',
   title: 'Caching proxies',
   source: 'Che, Tung, Wang, Hierarchical web caching systems, IEEE JSAC 20(7), 2002',
+  labels: `policy: Eviction policy; capacity: Cache size`,
   parameters,
   dependsOn,
   metrics: {

@@ -11,6 +11,8 @@ export default defineModel({
   name: 'web/consistent-hashing',
   title: 'Consistent hashing: key placement as servers join and leave',
   source: 'Karger et al., Consistent hashing and random trees, STOC 1997',
+  labels: `scheme: Hashing scheme; largestShare: Largest load over the mean; spread: Coefficient of variation
+    movedByJoin: Keys moved by a join; movedByLeave: Keys moved by a leave`,
   parameters,
   dependsOn: {
     points: { scheme: ['ring', 'bounded'] },

@@ -15,6 +15,8 @@ export default defineModel({
   name: 'web/page',
   title: 'Loading a web page with its images',
   source: 'Nielsen et al., Network performance effects of HTTP/1.1, CSS1, and PNG, SIGCOMM 1997',
+  labels: `mode: Connection mode; cached: Share of cached files; pageTime: Page load time; bytes: Data sent
+    opened: Connections opened`,
   parameters,
   dependsOn,
   metrics: {

@@ -18,6 +18,7 @@ export default defineModel({
   title: 'Request routing: which edge server a client is sent to',
   source:
     'Dilley, Maggs, Parikh, Prokop, Sitaraman, Weihl, "Globally distributed content delivery", IEEE Internet Computing 6(5), 2002',
+  labels: `edges: Edge servers; distance: Distance to the edge server; lost: Lost requests`,
   parameters: {
     edges: count(10, 'edges', 'Number of edge servers, n.', { max: 100_000 }),
     rate: rate('100/s', 'Total arrival rate of requests (Poisson), lambda.'),

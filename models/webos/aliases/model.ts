@@ -7,6 +7,8 @@ export default defineModel({
   name: 'webos/aliases',
   title: 'How evenly DNS aliases spread load',
   source: 'Yoshikawa et al., Using smart clients to build scalable services, USENIX 1997',
+  labels: `largestShare: Largest load over the mean; spread: Coefficient of variation
+    overloaded: Share of overloaded replicas`,
   parameters: {
     replicas: count(4, 'replicas', 'Number of replicas behind the DNS name, s.', { max: 10_000 }),
     resolvers: count(20, 'resolvers', 'Number of DNS resolvers that the clients use, R.', { max: 1_000_000 }),

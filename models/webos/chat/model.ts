@@ -7,6 +7,7 @@ export default defineModel({
   name: 'webos/chat',
   title: 'A chat room',
   source: 'Yoshikawa et al., Using smart clients to build scalable services, USENIX 1997',
+  labels: `members: Members per room`,
   parameters: {
     members: count(100, 'members', 'Number of members per chat room, n.', { max: 1_000_000 }),
     messageRate: rate('0.1/s', 'Rate at which each member posts messages, m.'),

@@ -9,6 +9,8 @@ export default defineModel({
   name: 'webos/cooperative-cache',
   title: 'Cooperative proxy caches',
   source: 'Che, Tung, Wang, Hierarchical web caching systems, IEEE JSAC 20(7), 2002',
+  labels: `alpha: Zipf exponent; catalogue: Objects in the catalogue; hits: Hit ratio
+    originRate: Origin requests per second`,
   parameters,
   dependsOn: {
     peer: { cooperation: { not: 'none' } },

@@ -7,6 +7,7 @@ export default defineModel({
   name: 'webos/offline-files',
   title: 'Update conflicts in files while a client is offline',
   source: 'Vahdat et al., WebOS: operating system services for wide area applications, HPDC 1998',
+  labels: `offline: Time offline; conflicts: Files in conflict; replayed: Files replayed`,
   parameters: {
     files: count(1000, 'files', 'Number of shared files, F.', { max: 1_000_000 }),
     alpha: amount(0, '1', 'Zipf exponent of file popularity; 0: uniform.'),

@@ -8,6 +8,7 @@ export default defineModel({
   title: 'Sandboxed guest processes on a shared computer',
   source:
     'Goldberg, Wagner, Thomas, Brewer, A secure environment for untrusted helper applications, USENIX Security 1996',
+  labels: `guests: Guest processes`,
   parameters,
   metrics: {
     sandboxSlowdown: {

@@ -8,6 +8,7 @@ export default defineModel({
   name: 'webos/rent-a-server',
   title: 'Autoscaling: renting servers as the load grows',
   source: 'Vahdat et al., WebOS: operating system services for wide area applications, HPDC 1998',
+  labels: `threshold: Scale-out threshold; startDelay: Start-up time`,
   parameters,
   metrics: {
     overloadAfter: {

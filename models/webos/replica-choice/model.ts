@@ -18,6 +18,7 @@ export default defineModel({
   name: 'webos/replica-choice',
   title: 'Replica selection policies',
   source: 'Yoshikawa et al., Using smart clients to build scalable services, USENIX 1997',
+  labels: `choice: Replica selection; serverTime: Time at the replica; reports: Load reports per second`,
   parameters,
   dependsOn,
   eachFor,

@@ -15,6 +15,9 @@ export default defineModel({
   name: 'webos/server-choice',
   title: 'Directing clients to replicas: DNS, HTTP redirects or smart clients',
   source: 'Yoshikawa et al., Using smart clients to build scalable services, USENIX 1997',
+  labels: `policy: Selection mechanism; ttl: DNS time to live; arrivalRate: Requests per second; lost: Lost requests
+    delayed: Delayed requests; firstResponse: Response time of first requests
+    laterResponse: Response time of later requests`,
   parameters,
   dependsOn,
   metrics: {

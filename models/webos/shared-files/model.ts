@@ -8,6 +8,7 @@ export default defineModel({
   name: 'webos/shared-files',
   title: 'Consistency policies for shared files',
   source: 'Vahdat et al., WebOS: operating system services for wide area applications, HPDC 1998',
+  labels: `policy: Consistency policy; messages: Messages per second; fetches: Share of reads fetched`,
   parameters,
   metrics: {
     messages: {

@@ -12,7 +12,7 @@
  */
 import { type Begun, type EndListener, Order, Procedure, type Simulation } from '../../../../engine/index.ts'
 import type { Request } from './client-account.ts'
-import { atHost, Job } from './job.ts'
+import { Job } from './job.ts'
 import type { Failure, Outcome, Service } from './service.ts'
 
 /** What is cancelled when a caller gives up: nothing, work that waits for a server, or all work. */
@@ -26,7 +26,7 @@ export const isPlain = (job: Job): boolean =>
   job.items === 1 &&
   job.payload === undefined &&
   job.tokens === undefined &&
-  job[atHost] === undefined
+  job.host === undefined
 
 /**
  * Called when a caller abandons its call.
@@ -303,7 +303,7 @@ export abstract class TimedCaller<Host extends CallContext = CallContext> extend
   }
 
   private expire(): void {
-    if (this.job[atHost]?.isPaused === true) return this.expireAfterPause()
+    if (this.job.host?.isPaused === true) return this.expireAfterPause()
     this.timeOut = -1
     this.abandon(this.host.cancels, true)
     this.notify(this.host.late)
@@ -312,7 +312,7 @@ export abstract class TimedCaller<Host extends CallContext = CallContext> extend
   /** A reply that has arrived earlier in the pause is handled first. */
   private expireAfterPause(): void {
     this.timeOut = held
-    this.job[atHost]!.whenRunning(() => this.timeOut === held && this.expire())
+    this.job.host!.whenRunning(() => this.timeOut === held && this.expire())
   }
 
   /** Called when the caller itself is cancelled. */

@@ -17,7 +17,7 @@ import {
 import { AbandonableCall, type Cancels, type CancelRelay, WatchedJob } from './attempt.ts'
 import { FaultGate } from './fault-gate.ts'
 import { behindView, withOwnFrame } from './hops.ts'
-import { isProbe, type Job } from './job.ts'
+import type { Job } from './job.ts'
 import type { Failure, Outcome } from './service.ts'
 import { Readdressed } from './steps.ts'
 
@@ -180,7 +180,7 @@ export abstract class Crossing extends Procedure<Outcome> implements EndListener
     this.outcome = outcome
     this.moveTo('reply')
     if (outcome === undefined) this.job.served?.()
-    this.sendReply(outcome === undefined && !this.job[isProbe])
+    this.sendReply(outcome === undefined && !this.job.isProbe)
   }
 
   /**

@@ -3,14 +3,6 @@ import type { Host } from '../../network/host.ts'
 import type { Exchange } from './exchange.ts'
 import type { Tokens } from './tokens.ts'
 
-// Keys of fields that came after the first release. As symbols, they take no name from a user's subclass.
-/** @internal */
-export const atHost = Symbol('host')
-/** @internal */
-export const inExchange = Symbol('exchange')
-/** @internal */
-export const isProbe = Symbol('probe')
-
 /** An open call, as seen by an observer that measures where time goes. */
 export interface Frame {
   /** Seconds that the job has waited for a server in it. */
@@ -81,11 +73,11 @@ export class Job {
   /** Its work at the next station, s, if a balancer has drawn it ahead. The station takes it once, if it has this distribution. */
   declare ahead: { readonly law: string; work: number | undefined } | undefined
   /** @internal Set by a balancer whose policy reads the reply, until the server takes it. */
-  declare [inExchange]: Exchange | undefined
+  declare exchange: Exchange | undefined
   /** @internal Where it is, if the system has a network. A part that calls nobody sees the host of its caller. */
-  declare [atHost]: Host | undefined
+  declare host: Host | undefined
   /** @internal Whether it is a health check, whose reply has no body. */
-  declare [isProbe]: boolean
+  declare isProbe: boolean
 
   static {
     // On the prototype, so that only the jobs that have them take memory for these.
@@ -93,9 +85,9 @@ export class Job {
     this.prototype.tokens = undefined
     this.prototype.endpoint = ''
     this.prototype.ahead = undefined
-    this.prototype[inExchange] = undefined
-    this.prototype[atHost] = undefined
-    this.prototype[isProbe] = false
+    this.prototype.exchange = undefined
+    this.prototype.host = undefined
+    this.prototype.isProbe = false
   }
 
   constructor(number: number, enteredAt: number) {
@@ -119,8 +111,8 @@ export class Job {
     if (job.tokens !== this.tokens) this.tokens = job.tokens
     if (job.endpoint !== this.endpoint) this.endpoint = job.endpoint
     if (job.ahead !== undefined) this.ahead = job.ahead
-    if (job[inExchange] !== undefined) this[inExchange] = job[inExchange]
-    if (job[atHost] !== undefined) this[atHost] = job[atHost]
-    if (job[isProbe] === true) this[isProbe] = true
+    if (job.exchange !== undefined) this.exchange = job.exchange
+    if (job.host !== undefined) this.host = job.host
+    if (job.isProbe === true) this.isProbe = true
   }
 }

@@ -12,7 +12,7 @@ import { Arrived, Crossing, originalOf } from './crossing.ts'
 import { hop } from './hops.ts'
 import { type Called, FaultGate } from './fault-gate.ts'
 import { intercept } from './interceptors.ts'
-import { atHost, type Job } from './job.ts'
+import type { Job } from './job.ts'
 import { Residents } from './residents.ts'
 import { observations, poolOf } from './seen.ts'
 import { type Failure, failure, Occupied, onCount, type Outcome, type Service, statusOf } from './service.ts'
@@ -121,7 +121,7 @@ export class Port {
       part.bypass === undefined ? across.call(job) : this.orBypass(across, job)
     intercept(part, 'network', (serve) => {
       this.serve = serve
-      return (job) => (job[atHost] === host ? serve(job) : call(job))
+      return (job) => (job.host === host ? serve(job) : call(job))
     })
     const retire = part.retire?.bind(part)
     part.retire = () => {
@@ -185,12 +185,12 @@ class PortCall extends Crossing {
 
   constructor(port: Port, job: Job) {
     super(port.sim, job)
-    if (job[atHost] === undefined)
+    if (job.host === undefined)
       throw new RangeError(
         `a job that is sent to ${port.part.name} comes from no host. A part that makes a new job must call describeAs on it, with the job that caused it`,
       )
     this.port = port
-    this.from = job[atHost]
+    this.from = job.host
   }
 
   /** The name of its message. */
@@ -210,7 +210,7 @@ class PortCall extends Crossing {
   protected override farJob(mayBeCancelled: boolean): Job {
     if (!this.port.options.makesCalls) return super.farJob(mayBeCancelled)
     const arrived = new Arrived(this.job)
-    arrived[atHost] = this.port.host
+    arrived.host = this.port.host
     return arrived
   }
 

@@ -2,7 +2,7 @@ import type { Begun } from '../../../../engine/index.ts'
 import type { Host } from '../../network/host.ts'
 import type { ModelNetwork } from '../../network/network.ts'
 import { FaultGate } from './fault-gate.ts'
-import { atHost, type Job } from './job.ts'
+import type { Job } from './job.ts'
 import type { Service } from './service.ts'
 
 const byHost = new WeakMap<Host, Residents>()
@@ -36,7 +36,7 @@ export class Residents {
 
   /** Makes work that outlasts its request end with a crash of the host on which its job is. */
   static endWithHost(job: Job, work: Begun<unknown>): void {
-    const residents = job[atHost] && byHost.get(job[atHost])
+    const residents = job.host && byHost.get(job.host)
     if (residents?.background === undefined || residents.background.push(work) < residents.sweepAt) return
     residents.background = residents.background.filter(({ done }) => !done)
     residents.sweepAt = 2 * residents.background.length + 8

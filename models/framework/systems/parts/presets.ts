@@ -71,14 +71,6 @@ export function withPresets<const P extends Parameters>(parameters: P, presets: 
 /** The presets of a part; none if it has no `like`. */
 export const presetsOf = ({ like }: Parameters): Presets => (like as Partial<Like> | undefined)?.presets ?? {}
 
-/** The parameters that a kind of part has gained: its `added`, and `like`, so that runs keep their ids when it gains presets. */
-export function addedTo(kind: {
-  readonly parameters: Parameters
-  readonly added?: object
-}): Readonly<Record<string, PlainValue>> {
-  return { ...(Object.keys(presetsOf(kind.parameters)).length > 0 && { like: noPreset }), ...kind.added }
-}
-
 /**
  * Which parameter contradicts the selected preset, in a sentence that begins with its name.
  * @param p resolved values of all parameters

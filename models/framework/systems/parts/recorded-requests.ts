@@ -2,7 +2,7 @@ import type { ProcessBody, Simulation } from '../../../../engine/index.ts'
 import type { System } from '../../model/description.ts'
 import type { MessageRecord, RecordedOperation } from '../../network/record/record.ts'
 import { withOwnFrame } from '../calls/hops.ts'
-import { atHost, type Job } from '../calls/job.ts'
+import type { Job } from '../calls/job.ts'
 import { poolOf } from '../calls/seen.ts'
 import type { Outcome, Service } from '../calls/service.ts'
 import { attemptOf } from '../calls/crossing.ts'
@@ -35,14 +35,14 @@ class RecordedSpan extends Span {
       this.isAbandoned = true
       if (!isLate) return
       record.resume(parent)
-      record.timedOut(this, `request to ${called}`, job[atHost]?.id ?? request.operation.host, since)
+      record.timedOut(this, `request to ${called}`, job.host?.id ?? request.operation.host, since)
       record.keep(parent)
     })
   }
 
   child(job: Job, site?: Site): Span {
     // A job gets its host on the way to its first call.
-    if (this.parent === undefined && job[atHost] !== undefined) this.request.operation.host = job[atHost].id
+    if (this.parent === undefined && job.host !== undefined) this.request.operation.host = job.host.id
     this.goOn()
     return new RecordedSpan(this.request, job, this, site && poolOf(site.name))
   }

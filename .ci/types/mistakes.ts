@@ -1,4 +1,4 @@
-// The mistakes that only `meanwhile/strict` finds.
+// The mistakes in names and values that the compiler finds.
 import { replicate, simulate, sweep } from 'meanwhile/experiments'
 import { choice, type Model } from 'meanwhile/models'
 import chord from 'meanwhile/models/p2p/chord'

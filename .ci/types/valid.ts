@@ -1,4 +1,4 @@
-// What the compiler accepts, and what it refuses, both with and without `meanwhile/strict`.
+// What the compiler accepts, and what it refuses.
 import { replicate, type Results, simulate, type StudyInput, type StudyObject, sweep } from 'meanwhile/experiments'
 import type { Metrics, Model, Parameters } from 'meanwhile/models'
 import chord from 'meanwhile/models/p2p/chord'

@@ -1,0 +1,11 @@
+/** How tables, charts and the explorer show the model. */
+export const presentation = {
+  mainMetrics: ['throughput', 'meanLatency', 'p99Latency', 'rejection', 'coreUtilisation'],
+  groups: {
+    'Main parameters': 'threads cores cpu blocking load clients think arrivalRate',
+    Classes: 'class byClass',
+    'Queue and pool': 'queueLimit discipline admission creation keepAlive sizing sizingInterval',
+    Scheduling: 'stages quantum preemptionCost contextSwitch crowding tolerated interference',
+  },
+  labels: `contextSwitch: Context switch time; crowding: Switch time per runnable thread`,
+} as const
