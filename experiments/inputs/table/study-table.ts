@@ -9,7 +9,7 @@
  */
 import { type TableRow, tableRows } from '../../../analysis/csv/table.ts'
 import type { Fail } from '../../../analysis/text-of-file.ts'
-import { columnName } from '../../../models/framework/parameters/data/column-name.ts'
+import { columnName, isUnit } from '../../../models/framework/parameters/data/column-name.ts'
 import { dimensions, readingOf } from '../../../models/framework/values/units.ts'
 import { excerpt } from '../../../models/framework/parameters/data/input-texts.ts'
 import { isDateTime, longestValue } from './date-times.ts'
@@ -41,19 +41,34 @@ function separatedRows(text: string, fail: Fail): TableRow[] {
   const spaced = betweenSpaces(text, fail)
   const briefly: Fail = (line, problem) => fail(line, problem.replace(/[^"]{200,}/g, excerpt))
   const rows = tableRows(spaced ?? text, briefly, { comments: true, spaces: spaced !== undefined })
-  return withoutIndex(belowTitle(rows))
+  return withoutIndex(withUnitsInHeader(belowTitle(rows)))
 }
 
 /**
  * In a table of one column, the title and the header have one cell each. The header is the last text above the values.
- * A first line that has one word or a unit stays the header, so that a text among the values is not taken for it.
+ * A first line that may be a name stays the header, so that a text among the values is not taken for it.
  */
 function belowTitle(rows: TableRow[]): TableRow[] {
   const start = rows.slice(0, 10)
-  const header = start.findIndex(({ cells }) => isValue(cells[0]!)) - 1
+  const texts = start.map(({ cells }) => cells[0]!)
+  const header = texts.findIndex((text) => isValue(text) || isUnit(unbracketed(text), 's')) - 1
   if (header < 1 || start.some(({ cells }) => cells.length > 1)) return rows
-  const isTitle = start[0]!.cells[0]!.includes(' ') && !start.slice(0, header).some(({ cells }) => saysUnit(cells[0]!))
+  const isTitle = saysUnit(texts[header]!) || (texts[0]!.includes(' ') && !texts.slice(0, header).some(saysUnit))
   return isTitle ? rows.slice(header) : rows
+}
+
+const unbracketed = (cell: string): string => cell.slice(0, 40).replace(/^[([](.*)[)\]]$/, '$1')
+
+/** Moves a row of units below the header into the names: `latency` above `ms` becomes `latency (ms)`. */
+function withUnitsInHeader(rows: TableRow[]): TableRow[] {
+  const units = rows[1]?.cells.map(unbracketed) ?? []
+  // In a design, `min` may be a level, with other texts below it.
+  const isTimeUnit = (cell: string, i: number): boolean => isUnit(cell, 's') && isValue(rows[2]?.cells[i] ?? '')
+  if (!units.some(isTimeUnit) || units.some((cell) => /^[-+]?[\d.]+$/.test(cell))) return rows
+  const { cells, line } = rows[0]!
+  const named = (name: string, i: number): string =>
+    isUnit(units[i] ?? '', undefined) && !name.endsWith(`(${units[i]})`) ? `${name} (${units[i]})` : name
+  return [{ cells: cells.map(named), line }, ...rows.slice(2)]
 }
 
 /** Whether a cell is a number, with a unit or without, a date or a time: no name of a column. */

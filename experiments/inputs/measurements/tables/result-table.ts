@@ -1,5 +1,5 @@
 import type { TableRow } from '../../../../analysis/csv/table.ts'
-import { columnName, isUnit } from '../../../../models/framework/parameters/data/column-name.ts'
+import { columnName } from '../../../../models/framework/parameters/data/column-name.ts'
 import { hasNoUnit, numbersOf, unitIn, valuesOf } from '../../../../models/framework/parameters/data/data-column.ts'
 import type { Column } from '../../../../models/framework/parameters/data/input-texts.ts'
 import { caught, ValueProblem } from '../../../../models/framework/values/value-problem.ts'
@@ -27,13 +27,7 @@ export function resultRows(path: string, text: string): TableRow[] {
   const totals = header.cells.some((name) => /^# samples$/i.test(name))
     ? rows.filter(({ cells }) => cells.includes('TOTAL'))
     : []
-  if (totals.length > 0) return [header, ...totals]
-  const units = rows[0]?.cells.map((cell) => cell.slice(0, 40).replace(/^[([](.*)[)\]]$/, '$1')) ?? []
-  if (!units.some((cell) => isUnit(cell, 's')) || units.some((cell) => /^[-+]?[\d.]+$/.test(cell)))
-    return [header, ...rows]
-  const named = (name: string, i: number): string =>
-    isUnit(units[i] ?? '', undefined) && !name.endsWith(`(${units[i]})`) ? `${name} (${units[i]})` : name
-  return [{ ...header, cells: header.cells.map(named) }, ...rows.slice(1)]
+  return [header, ...(totals.length > 0 ? totals : rows)]
 }
 
 function withoutMarkdown(text: string): string {
