@@ -201,6 +201,14 @@ it('one network gives the same bytes as an edge list, GraphML, GML and JSON', ()
 })
 
 describe('a matrix', () => {
+  it.each(['site,a,b\na,0,40\nb,40,0\n', 'from,to,latency\na,b,40\nb,a,40\n'])(
+    'may have a title, which counts as a comment: %j',
+    (table) => {
+      expect(inMs(`Measured on 5 Jan\n\n${table}`)).toEqual(inMs(table))
+      expect(inMs(`Round-trip times\n${table}`)[0]).toEqual([0, 20])
+    },
+  )
+
   it.each([
     ['pairs', 'from,to,latency\na,b,5\nb,c,6\na,c,70\n', 'ms'],
     ['pairs in both directions', 'a b 5\nb a 5\nb c 6\nc b 6\na c 70\nc a 70\n', 'ms'],

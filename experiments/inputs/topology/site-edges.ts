@@ -1,4 +1,5 @@
 /** Finds the latencies and bandwidths among the attributes of a graph or the columns of a list, and names the others. */
+import type { TableRow } from '../../../analysis/csv/table.ts'
 import { findColumn } from '../../../models/framework/parameters/data/column-name.ts'
 import { tellOfFile } from '../../../models/framework/parameters/data/input-texts.ts'
 import { unstated } from '../../../models/framework/network/sites.ts'
@@ -164,7 +165,8 @@ const longEnds = [
 /** @param readsBandwidth false for a matrix, which has none */
 export function columnsOfList(source: SiteFile, text: string, readsBandwidth: boolean): ListColumns {
   const { file, units, column } = source
-  const [cells, isHeader] = firstCells(source, text)
+  const rows = dictionaryEdges(text, file) ?? readRows(text, file, { spaces: true })
+  const [cells, isHeader] = firstCells(source, text, rows)
   const names = isHeader ? cells : cells.map((_, i) => String(i + 1))
   const exact = ends.map((end) => firstOf(names, end))
   const long = longEnds.map((end) => firstOf(names, end))
@@ -194,7 +196,7 @@ export function columnsOfList(source: SiteFile, text: string, readsBandwidth: bo
   }
   checkUnit(file, latency ?? '', 's', units.latency)
   checkUnit(file, bandwidth ?? '', 'bit/s', units.bandwidth)
-  return { columns, unread, factor: latencyFactor(source, headingOf(latency ?? '', commentsIn(text))) }
+  return { columns, unread, factor: latencyFactor(source, headingOf(latency ?? '', commentsIn(text, rows[0]))) }
 }
 
 /** Refuses a list whose column of units, which is not read, contradicts the unit in which its latencies are. */
@@ -217,8 +219,11 @@ function checkUnits(source: SiteFile, text: string, names: readonly string[], of
 }
 
 /** The names of the columns of a list, from its first row, the comment above it or its dictionaries; else its first edge. */
-function firstCells({ file, column }: SiteFile, text: string): [cells: readonly string[], isHeader: boolean] {
-  const [first, second] = dictionaryEdges(text, file) ?? readRows(text, file, { spaces: true })
+function firstCells(
+  { column }: SiteFile,
+  text: string,
+  [first, second]: readonly TableRow[],
+): [cells: readonly string[], isHeader: boolean] {
   if (first === undefined) return [[], false]
   const isWord = (cell: string): boolean =>
     /^time-?out$/i.test(cell) ? first.cells.length > 3 : !isGap(cell) && !/^[\d.]/.test(cell)

@@ -1,4 +1,5 @@
 /** A file of sites with the words after its path, and what the readers of matrices and of topologies both make of them. */
+import type { TableRow } from '../../../analysis/csv/table.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import { excerpt, tellOfFile } from '../../../models/framework/parameters/data/input-texts.ts'
 import { parseQuantity } from '../../../models/framework/values/quantity.ts'
@@ -41,8 +42,14 @@ export const roundTrip: Pattern = {
     ),
 }
 
-/** The lines of a text that begin with #. */
-export const commentsIn = (text: string): string[] => text.match(/^#.*/gm) ?? []
+/**
+ * The lines of a text that begin with #, and the title of a table.
+ * @param first the first row of the table
+ */
+export const commentsIn = (text: string, first?: TableRow): string[] => [
+  ...text.split(/\r\n?|\n/, (first?.line ?? 1) - 1),
+  ...(text.match(/^#.*/gm) ?? []),
+]
 
 /** What a file calls its latencies. Their name outweighs the comments. */
 export const headingOf = (name: string, comments: readonly string[]): string =>

@@ -54,7 +54,7 @@ export function matrixOfTable(source: SiteFile): Sites {
   checkLimit(file, names.length, largest.sitesOfMatrix, 'sites')
   const [corner = ''] = cells
   if (!names.includes(corner)) checkUnit(file, corner, 's', units.latency)
-  const factor = latencyFactor(source, [corner, ...commentsIn(text)].join(' '))
+  const factor = latencyFactor(source, [corner, ...commentsIn(text, first[0])].join(' '))
   for (const row of rows) for (let j = 0; j < row.length; j++) row[j]! *= factor
   return withoutGaps({ names, rows }, source)
 }

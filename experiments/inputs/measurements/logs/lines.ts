@@ -26,7 +26,9 @@ export function beginningOf(text: LogText): string {
  * A log that is truncated while its server writes on has NUL bytes in place of the old lines.
  * Single ones stay, so that UTF-16 without a byte-order mark is refused.
  */
-const withoutHoles = (chunk: string): string => (chunk.includes('\0') ? chunk.replaceAll(/^\0+|\0{2,}/g, '') : chunk)
+const withoutHoles = (chunk: string): string => (chunk.includes('\0') ? chunk.replaceAll(holes, '') : chunk)
+// oxlint-disable-next-line no-control-regex
+const holes = /^\0+|\0{2,}/g
 
 /** Calls `visit` with each record of a text that is not blank, and the line on which it starts. */
 export type Splitter = (text: LogText, visit: (written: string, line: number) => void) => void

@@ -212,7 +212,8 @@ export function unknownFormat(path: string, start: string, { pattern }: LogOptio
   const line = quotedExcerpt(firstLines(start.slice(0, startLength))[0] ?? '')
   if (pattern !== undefined)
     return new MeasurementError(path, `no line matches the pattern ${pattern}\nThe file begins with ${line}`)
-  if (/[\0\ufffd]/.test(start.slice(0, 100))) return new MeasurementError(path, `this is not UTF-8: ${saveAsText}`)
+  const isBinary = ['\0', '\ufffd'].some((character) => start.slice(0, 100).includes(character))
+  if (isBinary) return new MeasurementError(path, `this is not UTF-8: ${saveAsText}`)
   return new MeasurementError(
     path,
     `this is not a format that I know. It begins with ${line}
