@@ -54,6 +54,9 @@ function nearestNames(given: string, candidates: readonly string[]): string[] {
 
 /** ` Did you mean "servers"?` with its leading space, our name for another product's word, or nothing: ready to be put behind a message. */
 export function didYouMean(given: string, candidates: readonly string[]): string {
+  const throughput = given.replace(/(?<=^|\.)goodput$/, 'throughput')
+  if (throughput !== given && candidates.includes(throughput))
+    return ` Set slo to measure "${given}"; all successes are called "${throughput}".`
   const ours = ourNameFor(given, candidates)
   if (ours !== undefined) return ` "${given}" is called "${ours}" here.`
   const attempts = given.replace(/(?<=^|\.)(?:max_?|num_?)?retries$/i, 'attempts')
