@@ -192,7 +192,7 @@ it('gives goodput one meaning in all variants', async () => {
   const variants = { pool: { model: 'threads/thread-pool' }, rpc: { model: 'rpc/retries' } }
   const study = { title: 'SLO', variants, fix: { slo: '1us' }, measure: ['goodput'], run: once(1) }
   expect((await swept(study)).runs.map(({ responses }) => responses['goodput'])).toEqual([0, 0])
-  await expect(swept({ ...study, fix: {} })).rejects.toThrow('Set slo to measure "goodput"')
+  await expect(swept({ model: 'rpc/retries', measure: ['goodput'] })).rejects.toThrow('Set slo to measure "goodput"')
 })
 
 it('flags a pattern that ends in overload, and not classes whose misses are short', async () => {

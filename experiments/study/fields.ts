@@ -7,7 +7,7 @@ import type { TextReader } from './input-reader.ts'
 import { isMap, type Place } from './text/place.ts'
 import { readEach, StudyError } from './text/study-error.ts'
 import { UNCHANGED } from '../../models/framework/parameters/field.ts'
-import { isSlowdown, withClassesInUse } from '../../models/framework/model/common-names.ts'
+import { isSlowdown, withClassesInUse } from '../../models/framework/model/classes-in-use.ts'
 
 /** The maps of a study whose keys are parameters. */
 const maps = [['fix'], ['vary'], ['derive'], ['opening'], ['lesson', 'set']]

@@ -10,7 +10,7 @@ import { inModelOrder, metricNamed } from '../../models/framework/metrics/percen
 import { hasNetwork, isOfNetwork } from '../../models/framework/network/stated.ts'
 import type { Model, PlainValue } from '../../models/framework/model/definition.ts'
 import type { SeriesRule } from './run-settings/series-runs.ts'
-import { isSlowdown } from '../../models/framework/model/common-names.ts'
+import { isSlowdown } from '../../models/framework/model/classes-in-use.ts'
 
 /** A model, and the hashes of its data files where it has any: see `StudyDescription.data`. */
 export interface FoundModel {

@@ -11,7 +11,7 @@ import { bundledStudies } from './bundled.ts'
 import { findModel, onDisk } from './library.ts'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { withFieldsOf } from '../../../models/framework/model/fields.ts'
-import { isSlowdown } from '../../../models/framework/model/common-names.ts'
+import { isSlowdown } from '../../../models/framework/model/classes-in-use.ts'
 
 /**
  * A model by what the user calls it: see `registerModel`, or a study with a system, by its path or bundled name.

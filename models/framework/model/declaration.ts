@@ -120,15 +120,8 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
    * At that value a parameter is no part of an id, so that runs keep the ids that they had before; the default may be another value.
    */
   readonly added?: AddedParameters<P>
-  /** @internal The parameters and metrics that came after its first release. A study that has such a name of its own keeps it. */
-  readonly newer?: readonly string[]
   /** @internal The horizon that it declares, if a study has replaced `run`, s. Runs may still grow to a multiple of it. */
   readonly declaredHorizon?: number
-  /**
-   * The names that other models have for some of its parameters and metrics: `{ callRate: 'arrivalRate' }`. Either name sets
-   * a parameter. A metric is declared under both. Descriptions show the common name.
-   */
-  readonly commonNames?: Readonly<Record<string, string>>
   readonly metrics: M
   /** @internal What people call the parameters and metrics whose names do not speak for themselves: `cpu: CPU time; work: Job length`. */
   readonly labels?: string
@@ -171,11 +164,6 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
   readonly prepare?: () => Promise<void>
   /** Set by a study: the parameters that it has added for its own use, and that the simulation ignores. */
   readonly free?: readonly { readonly name: string; readonly unit: string; readonly default: PlainValue }[]
-  /** @internal What `build` receives under a name that such a parameter has taken, or that a common name has replaced. */
-  hidden?(
-    values: Readonly<Record<string, PlainValue>>,
-    resolved: Readonly<Record<string, unknown>>,
-  ): Readonly<Record<string, unknown>>
   /** @internal The field of a part of a system that a name stands for, such as `web.calls.db.share`. */
   fieldOfPart?(name: string): FoundField
   /** @internal Set where a study names fields: the lists and mixes that they change, or a field and what is wrong with it. */

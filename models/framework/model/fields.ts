@@ -23,7 +23,7 @@ import type { Model } from './declaration.ts'
 import { latencyKey, withLatencyKeys } from './latency-keys.ts'
 import { withFieldsApplied } from './resolve.ts'
 import { classField, withClassEntries } from '../parameters/by-class.ts'
-import { withClassesInUse } from './common-names.ts'
+import { withClassesInUse } from './classes-in-use.ts'
 
 /**
  * The field that a name stands for, unless it is a parameter or metric already.

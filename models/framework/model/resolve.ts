@@ -78,7 +78,6 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
     throw new ParameterError(`Model "${model.name}": ${reason}`, { reason, about: { name: changes[0] } })
   }
   for (const [name, value] of Object.entries(changes)) resolveInto(resolved, name, model.parameters[name]!, value)
-  Object.assign(resolved, model.hidden?.(values, resolved))
   // The mapped type cannot be built up name by name; every name of P was just set by the parameter that types it.
   const complete = resolved as Resolved<P>
   const ofOne = names.map((name) => model.parameters[name]!.problem?.(resolved[name], name))
@@ -226,7 +225,7 @@ function fromLatest(model: Model, given: Readonly<Record<string, unknown>>): Res
   const resolved: Record<string, unknown> = {}
   for (const { name, parameter, applied, shared } of last.checked)
     resolveInto(resolved, name, parameter, applied, shared)
-  return { values: last.values, resolved: Object.assign(resolved, model.hidden?.(last.values, resolved)) }
+  return { values: last.values, resolved }
 }
 
 /**

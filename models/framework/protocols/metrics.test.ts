@@ -134,12 +134,12 @@ describe('the metrics by site', () => {
     expect(bySite(run(many, 201), 'success')).toEqual([])
   })
 
-  it('are reported only on request, and yield to the names of the model', () => {
+  it('are reported only on request, and not where the model has another use for site', () => {
     const bySiteIn = (metrics: string[]) => metrics.filter((name) => name.endsWith('BySite'))
     const ours = { unit: 's', doc: 'Ours.' }
     expect(bySiteIn(usualMetrics(withOwn({}).metrics))).toEqual([])
     expect(bySiteIn(Object.keys(withOwn({ site: ours }).metrics))).toEqual([])
     expect(bySiteIn(Object.keys(withOwn({}, ['site']).metrics))).toEqual([])
-    expect(bySiteIn(Object.keys(withOwn({ 'job.successBySite': ours }).metrics))).toEqual(['job.successBySite'])
+    expect(() => withOwn({ 'job.successBySite': ours })).toThrow('"job.successBySite" is a name of the model')
   })
 })

@@ -5,8 +5,6 @@ import { caught, ValueProblem } from '../../values/value-problem.ts'
 export interface PresetValue {
   /** As in a study file: `10s`, `50%`, `round-robin`. */
   readonly value: PlainValue
-  /** The value in the last release, if it has been corrected since. Saved runs that have it can still be resumed. */
-  readonly was?: PlainValue
   /** What the product does, in one sentence that names the product's own setting. */
   readonly doc: string
   /** Address of the page that says so, if it is not the source of the preset. */
