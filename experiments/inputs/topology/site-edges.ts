@@ -220,7 +220,7 @@ function checkUnits(source: SiteFile, text: string, names: readonly string[], of
 
 /** The names of the columns of a list, from its first row, the comment above it or its dictionaries; else its first edge. */
 function firstCells(
-  { column }: SiteFile,
+  { file, column }: SiteFile,
   text: string,
   [first, second]: readonly TableRow[],
 ): [cells: readonly string[], isHeader: boolean] {
