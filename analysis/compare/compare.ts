@@ -146,7 +146,7 @@ export function compareRuns(a: Side, b: Side, asked: CompareOptions = {}): Compa
   const unjudged = findingsOf(oneSided ? all.filter((metric) => !metrics.includes(metric)) : [])
     .filter(({ finding }) => finding.certain?.verdict !== 'IDENTICAL')
     .map(differenceOf)
-  const isIdentical = comparisons.every((one) => one.verdict === 'IDENTICAL')
+  const isIdentical = unmatched.every((count) => count === 0) && comparisons.every((one) => one.verdict === 'IDENTICAL')
   const remarks = uncompared(a, b, unmatched, asked, isIdentical)
   const ofJudged = worst(comparisons, remarks.length > 0)
   const verdict = ofJudged === 'IDENTICAL' && unjudged.length > 0 ? 'NO-WORSE' : ofJudged
@@ -241,9 +241,11 @@ function uncompared(
   { metrics, oneSided }: CompareOptions,
   isIdentical: boolean,
 ): string[] {
-  // A parameter that only one side has changes nothing where all results are identical.
+  // Results do not record defaults. So unless `added` tells, only identical results show that a parameter changes nothing.
   const isOfNoEffect = (side: Side, name: string): boolean =>
-    isAsBefore(side, name) || (isIdentical && side.study.factors.every((one) => one.name !== name))
+    name in (side.study.added ?? {})
+      ? isAsBefore(side, name)
+      : isIdentical && side.study.factors.every((one) => one.name !== name)
   const points = (side: Side, count: number): string[] =>
     count === 0 ? [] : [`${count} design points only in ${side.name}`]
   const names = (kind: 'parameter' | 'metric', side: Side, other: Side): string[] =>

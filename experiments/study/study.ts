@@ -146,11 +146,11 @@ export async function readStudy(
     // Which keys a network has depends on the model. They become values under `fix`, whose types are checked too.
     const withNetwork = withNetworkFixed(shaped.source, declared.model)
     const [text = shaped, ofNetwork = []] = withNetwork === shaped.source ? [] : shapeOf(name, withNetwork)
-    problems.push(...ofNetwork)
+    for (const problem of ofNetwork) problems.push(problem)
     const found = { ...declared, model: await modelOfStudy(text, declared.model, library) }
     const reading = { name, ...text, library, pointsOf }
     if (problems.length === 0) return await checkedStudy(reading, found)
-    problems.push(...problemsOfKeys(reading, found.model))
+    for (const problem of problemsOfKeys(reading, found.model)) problems.push(problem)
   } catch (error) {
     if (problems.length === 0) throw error
     if (error instanceof StudyError) problems.push(error)
