@@ -28,16 +28,14 @@ const zeroMeantUnlimited: Readonly<Record<string, readonly string[]>> = {
 }
 
 const ofWorkloads = ['class', 'byClass']
+const ofConnections = ['lastSynWaits', 'connectTimeout', 'timerTick', 'brokenAfter', 'reconnectDelay']
 
 /** By model, the parameters whose names a study of release 1 could take for a factor or metric of its own. */
 const onceFree: Readonly<Record<string, readonly string[]>> = {
   'p2p/bittorrent': ['uplinks', 'uplinkBins', 'neighbours'],
   'p2p/chord': ['nextHop'],
   'rpc/retries': ['waitsForDeadline', 'replicas', 'timeoutPolicy', ...ofWorkloads],
-  'servers/organisation': [
-    ...['lastSynWaits', 'connectTimeout', 'timerTick', 'admission', 'brokenAfter', 'reconnectDelay', 'load'],
-    ...ofWorkloads,
-  ],
+  'servers/organisation': [...ofConnections, 'admission', 'load', ...ofWorkloads],
   'threads/thread-pool': ['admission', 'preemptionCost', ...ofWorkloads],
 }
 
