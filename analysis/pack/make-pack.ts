@@ -12,11 +12,11 @@ import { strFromU8, strToU8 } from 'fflate'
 import { outdatedFiles } from '../outdated-files.ts'
 import { readSomeRecords, readSummary } from '../csv/files/read-tables.ts'
 import { commandLine, settingWords } from '../command-line.ts'
-import { hasSavedMeasurements } from '../csv/files/saved-measurements.ts'
 import { measuredFile } from '../csv/measured.ts'
 import { AnalysisError, fileError } from '../errors.ts'
 import { toJson } from '../json.ts'
 import { type Manifest, readManifest } from '../manifest.ts'
+import { listOf } from '../write-guard.ts'
 import { checksumsOf } from './checksums.ts'
 import { type FigureCost, packReadme } from './pack-readme.ts'
 import { bytesOf, type Files, zipFiles } from './archive.ts'
@@ -69,12 +69,14 @@ export function makePack(input: PackInput): Uint8Array {
   readSummary(join(results, 'summary.csv'))
   const files = new Map<string, Uint8Array>(extra)
   for (const name of required) files.set(`results/${name}`, bytesOf(join(results, name)))
-  const more = optional.filter(([name]) =>
-    name === measuredFile ? hasSavedMeasurements(results) : existsSync(join(results, name)),
-  )
+  const own = listOf(results)
+  // A file that was edited is taken too, so that the check of the pack finds it.
+  const isOwn = (path: string): boolean =>
+    own.has(path) || (own.hashesOf(path).length > 0 && existsSync(join(results, path)))
+  const more = optional.filter(([name]) => isOwn(name))
   for (const [name] of more) files.set(`results/${name}`, bytesOf(join(results, name)))
   const outdated = outdatedFiles(results)
-  const charts = pathsBelow(results, 'charts').filter((path) => !outdated.includes(path))
+  const charts = pathsBelow(results, 'charts').filter((path) => isOwn(path) && !outdated.includes(path))
   const inputs = inputsOf(results, '')
   const ofVariants = (manifest.study.variants ?? []).flatMap(({ folder }) => [
     ...required.map((name) => `${folder}/${name}`),

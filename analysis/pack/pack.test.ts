@@ -30,7 +30,8 @@ beforeEach(() => {
     buildManifest({ command: 'test', version: '1.2', study, records, created, code: { commit: 'abc', dirty: true } }),
   )
   mkdirSync(join(folder, 'charts'))
-  for (const file of ['wait.svg', 'wait.txt']) writeFileSync(join(folder, 'charts', file), file)
+  for (const file of ['wait.svg', 'wait.txt']) writeWholeFile(join(folder, 'charts', file), file)
+  for (const file of ['charts/drawing.svg', 'network.json']) writeFileSync(join(folder, file), 'of the user')
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
@@ -85,8 +86,8 @@ describe('a pack', () => {
   })
 
   it('carries what the charts and the runs of some studies need', () => {
-    writeFileSync(join(folder, 'theory.csv'), 'load,metric,unit,value\n')
-    writeFileSync(join(folder, 'allocation.json'), '{}')
+    writeWholeFile(join(folder, 'theory.csv'), 'load,metric,unit,value\n')
+    writeWholeFile(join(folder, 'allocation.json'), '{}')
     writeFileSync(join(folder, 'journal.ndjson'), 'not for others')
     const files = unzipFiles(pack(), 'a.zip')
     const results = [...files.keys()]

@@ -86,6 +86,10 @@ export const namesInEnvironment = (all: readonly string[]): string[] =>
     (all.some((other) => other !== one && variableOf(other) === variableOf(one)) ? longName : variableOf)(one),
   )
 
+/** Hidden values as the environment of another process, which gets them by `takeFromEnvironment`. */
+export const asEnvironment = (all: readonly string[]): Record<string, string> =>
+  Object.fromEntries(all.map((hidden) => [longName(hidden), revealed(hidden)]))
+
 /** What the environment of the command has for a hidden value: that very value, or the user's own credential. */
 function inEnvironment(hidden: string): string | undefined {
   const name = variableOf(hidden)

@@ -33,6 +33,7 @@ import { costFile, runMinutes } from '../../../experiments/checks/reproduce/run-
 import { isBundleOutdated, ownPackage } from '../../../experiments/checks/reproduce/own-package.ts'
 import { sourcesOf, type StudySources, surroundingsOf } from '../../../experiments/checks/reproduce/study-sources.ts'
 import { buildMissingExplorer } from '../../build-explorer.ts'
+import { outputFile } from '../../options/options.ts'
 import { runSweep } from '../study/sweep-report.ts'
 import { studyFileOf } from '../study/own-folder.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
@@ -52,12 +53,13 @@ export async function packAndReport(folder: string, options: PackOptions): Promi
     throw new Error(
       `${folder} was measured in real time (--real), and a pack holds results that can be reproduced byte for byte. Name this folder under "measured" in the study, sweep it without --real, and pack those results.`,
     )
+  const out = options.out ?? outputFile(`${packName(readManifest(folder).study.name)}.zip`)
   // Reading the study runs its code too.
   if (packOfResults(folder) !== undefined) await checkRunnable(folder, readManifest(folder))
   const study = await studyOf(folder, options.study)
-  if (existsSync(join(folder, 'runs.csv'))) return await packFolder(folder, study, options)
+  if (existsSync(join(folder, 'runs.csv'))) return await packFolder(folder, study, out)
   using scratch = scratchFolder('pack')
-  if (await makeRows(folder, study, scratch.path)) await packFolder(scratch.path, study, options, true)
+  if (await makeRows(folder, study, scratch.path)) await packFolder(scratch.path, study, out, true)
 }
 
 /**
@@ -84,12 +86,7 @@ async function makeRows(folder: string, { study }: StudySources, out: string): P
 }
 
 /** @param scratch whether `results` is a temporary folder, which is deleted afterwards */
-async function packFolder(
-  results: string,
-  sources: StudySources,
-  options: PackOptions,
-  scratch = false,
-): Promise<void> {
+async function packFolder(results: string, sources: StudySources, out: string, scratch = false): Promise<void> {
   const manifest = readManifest(results)
   const hadCost = existsSync(join(results, costFile))
   await checkRunnable(results, manifest)
@@ -115,7 +112,6 @@ async function packFolder(
   const bytes = makePack({ results, study: sources.name, program: program.name, extra, contents, minutes, credentials })
   refuseCredentials(results, unzipFiles(bytes, 'The pack'), sources.credentials)
   await checkPack(bytes, results)
-  const out = options.out ?? `${packName(manifest.study.name)}.zip`
   writeWholeFile(out, bytes)
   print(
     `${out}: ${Math.ceil(bytes.length / 1024)} KiB, ${manifest.design.runs} runs, ${many(manifest.study.charts.length, 'figure')}`,

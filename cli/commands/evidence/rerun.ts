@@ -2,6 +2,7 @@ import { commandLine } from '../../../analysis/command-line.ts'
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import type { FoundRun } from '../../../experiments/run/store/find-run.ts'
 import type { Command } from '../../options/command.ts'
+import { outputFile } from '../../options/options.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
 import { exitCodes, note, printCsv } from '../../terminal/terminal.ts'
 import { withTrust } from './trust.ts'
@@ -12,7 +13,7 @@ export function addRerun(program: Command): void {
     .description('repeat one run of a study, print its CSV row and check that it matches the saved row')
     .option('--results <folder...>', 'folders to search for the run', ['results'])
     .formerly('--in <folder...>')
-    .option('--trace <file>', 'write an event trace: .json for https://ui.perfetto.dev, .log for text')
+    .option('--trace <file>', 'write an event trace: .json for https://ui.perfetto.dev, .log for text', outputFile)
     .examples([
       ['meanwhile rerun 3f9a12', 'find the run by a prefix of its id'],
       ['meanwhile rerun 3f9a12 --trace odd.json', 'also write an event trace'],

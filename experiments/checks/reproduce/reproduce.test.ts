@@ -174,7 +174,9 @@ describe('the minutes of all runs', () => {
     expect(minutes).toBeGreaterThan(0)
     expect(await runMinutes(results)).toBe(minutes)
     writeFileSync(join(results, 'cost.json'), '{}')
-    await expect(runMinutes(results)).rejects.toThrow('cost.json has no "minutes"; delete the file')
+    const before = readFileSync(join(results, 'cost.json'), 'utf8')
+    expect(await runMinutes(results)).toBeGreaterThan(0)
+    expect(readFileSync(join(results, 'cost.json'), 'utf8')).toBe(before)
   })
 
   it('are not told of runs that come out otherwise', async () => {

@@ -28,6 +28,7 @@ export function saveInputs(results: string, model: Model, points: readonly Pick<
   const files = contentsOf(points.map(({ parameters }) => filesOfRun(parameters, model.program)))
   const folder = join(results, inputsFolder)
   const origins = originsText(results, Object.keys(files).filter(isHidden))
+  // A sweep that has its values from the environment knows no origin, and keeps those of the last one.
   if (origins !== undefined) writeWholeFile(join(results, originsFile), origins)
   for (const [value, content] of Object.entries(files))
     if (!isHidden(value) && !isIntact(join(folder, value)) && !linkToOtherVariant(results, value))
