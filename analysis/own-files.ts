@@ -49,16 +49,17 @@ export const isFile = (path: string): boolean => existsSync(path) && statSync(pa
 export function beginsWith(path: string, signature: RegExp): boolean {
   if (!isFile(path)) return false
   const [start = ''] = chunksOf(path)
-  return signature.test(String(start))
+  // A power cut may leave zero bytes in place of the text.
+  return signature.test(String(start).split('\0\0\0\0')[0]!)
 }
 
-/** A crash may leave the first line of a journal cut off, or as zero bytes. */
-const journalStart = /^(\{"(journal|format|code)":|\{("\w*"?)?$|\0|$)/
+/** A crash may leave the first line of a journal cut off. */
+const journalStart = /^(\{"(journal|format|code)":|\{("\w*"?)?$|$)/
 
 /** Files that need no list, since their name and their first bytes identify them. */
 const selfDescribing: readonly (readonly [name: RegExp, signature: RegExp])[] = [
   [/^(journal(\.[\w.-]+)?\.ndjson|journal\.jsonl|slurm\/results\..+\.ndjson)$/, journalStart],
-  [/^journal\.lock$/, /^(\{"pid":|\0)/],
+  [/^journal\.lock$/, /^(\{"pid":|$)/],
   [/^(previous-tables\/)?manifest\.json$/, /"schema":\s*"meanwhile\/manifest@/],
   [/^(previous-tables\/)?inputs\/[^/]+@[0-9a-f]{16}$/, /^/],
   [/^slurm\/order\.\w+\.json$/, /^\{"specs":/],

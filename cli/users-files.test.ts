@@ -11,7 +11,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import seedrandom from 'seedrandom'
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { listName } from '../analysis/own-files.ts'
@@ -64,7 +64,9 @@ describe("in a folder full of a user's files that bear our names", () => {
     ['svg', 'pdf', 'png', 'vl.json', 'csv', 'txt', 'tex'].map((format) => `charts/${id}.${format}`),
   )
   const names = [
-    ...[...tableNames, ...exportNames, ...ofCharts, ...tableNames.map((name) => `previous-tables/${name}`)],
+    ...tableNames.flatMap((name) => [name, `previous-tables/${name}`]),
+    ...exportNames,
+    ...ofCharts,
     ...'journal.ndjson journal.notes.ndjson journal.lock study.yaml origin.json allocation.json cost.json'.split(' '),
     ...'measured.csv designs.csv network.json index.html inputs/log.csv slurm/job slurm/submit.sh'.split(' '),
     ...'variants/notes.txt rare/rare.csv rare/journal.jsonl .search/journal.ndjson .notes.1.part'.split(' '),
@@ -143,7 +145,9 @@ describe("in a folder full of a user's files that bear our names", () => {
     const line = command.replace('ID', read(join(results, 'runs.csv')).split('\n')[1]!.slice(0, 16))
     for (const name of names) if (line.includes(name) || random() < 0.8) write(name, `The user's ${name}`)
     const mine = snapshot()
-    for (let successes = 0; successes < 2;) {
+    // A project is made only once.
+    const times = line.startsWith('init') ? 1 : 2
+    for (let successes = 0; successes < times;) {
       const before = snapshot()
       const { code, err } = await run(line)
       expect(snapshot()).toMatchObject(mine)
@@ -289,6 +293,14 @@ describe('a sweep in one line', () => {
   ])('goes on with sweep %s', async (words, runs) => {
     expect(await succeed(`sweep ${words} ${options}`)).toContain(runs)
     expect(await succeed('sweep out/study.yaml --jobs 1')).toMatch(/= (\d) runs \(\1 were there already\)/)
+  })
+
+  it('finds the files of its study by an absolute path, as it is saved across Windows drives', async () => {
+    write('data/times.csv', 'time (ms)\n5\n7\n')
+    write('data/shop.yaml', shop.replace('exponential(10ms)', 'empirical(times.csv time)'))
+    await succeed('sweep data/shop.yaml --vary web.servers=1,2 --jobs 1 --out far')
+    write('far/origin.json', JSON.stringify({ ...JSON.parse(read('far/origin.json')), folder: resolve('data') }))
+    expect(await succeed('sweep far/study.yaml --jobs 1')).toContain('(6 were there already)')
   })
 
   it('refuses other settings, and keeps an edited study', async () => {

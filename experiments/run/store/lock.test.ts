@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import fs, { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -33,6 +34,20 @@ describe('the lock of a results folder', () => {
     expect(() => lockFolder(folder)).toThrow(`is in use by another sweep (process ${process.pid} on ${hostname()})`)
     release()
     lockFolder(folder)()
+  })
+
+  it.each(['EISDIR', 'EPERM'])('works where a hard link fails with %s, as on exFAT', (code) => {
+    const link = vi.spyOn(fs, 'linkSync').mockImplementation(() => {
+      throw Object.assign(new Error('No links here.'), { code })
+    })
+    syncBuiltinESMExports()
+    onTestFinished(() => {
+      link.mockRestore()
+      syncBuiltinESMExports()
+    })
+    const release = lockFolder(folder)
+    expect([link.mock.calls.length, existsSync(join(folder, 'journal.lock'))]).toEqual([1, true])
+    release()
   })
 
   it.runIf(existsSync('/proc/self/stat'))(
