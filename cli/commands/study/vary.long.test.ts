@@ -46,7 +46,7 @@ it.skipIf(redisProblem)('gives the same bytes on Redis', async () => {
 
 it('packs its results with the saved study and its policy, and reproduces them', () => {
   works('pack', 'direct', '-o', 'direct.zip')
-  works('reproduce', 'direct.zip')
+  works('reproduce', 'direct.zip', '--trust')
 })
 
 it('leaves no file of rows after ^C', async () => {

@@ -11,6 +11,7 @@ import { caught } from '../../../models/framework/values/value-problem.ts'
 import { isBundled, loadModel } from '../../../models/framework/catalogue/registry.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import { decidedByFile } from '../../../models/framework/model/policy/policy.ts'
+import { unused } from '../../../models/framework/model/with-policies.ts'
 import { hiddenIn, isHidden, takeFromEnvironment } from '../../../runtime/box/hidden-values.ts'
 import { originsFile, originsText, recallHidden } from '../../study/files/hidden-origins.ts'
 import { requireConsent } from '../../../analysis/pack/consent.ts'
@@ -74,7 +75,9 @@ export async function modelOfResults(results: string, of: Manifest | RunRecord):
   const values = existsSync(folder) ? readdirSync(folder) : []
   takeFiles(Object.fromEntries(values.map((value) => [value, readFileSync(join(folder, value), 'utf8')])))
   const program = savedProgram(results, name)
-  const policies = runs.flatMap(Object.entries).flatMap(([key, value]) => (decidedByFile(key) ? String(value) : []))
+  const policies = runs
+    .flatMap(Object.entries)
+    .flatMap(([key, value]) => (decidedByFile(key) && value !== unused ? String(value) : []))
   const isOwn = program === undefined ? !isBundled(name) : plainSystemIn(textOfValue(program)!) === undefined
   if (isOwn || policies.length > 0) await requireConsent(results, [...(isOwn ? [program ?? name] : []), ...policies])
   await recallHidden(results, async (file) => (await import('../../study/files/load-study.ts')).loadWholeStudy(file))
