@@ -54,6 +54,21 @@ describe('closed forms between the design points', () => {
     expect(rows.map(({ factors }) => factors['servers'])).toEqual([2, 3, 4])
   })
 
+  it('are computed only for the curves that a chart shows, whichever levels of x it keeps', () => {
+    const points = [point(0.2, 1), point(0.6, 1), point(0.2, 2), point(0.6, 2)]
+    const rows = grid([{ ...byLoad, where: { servers: 2, load: 0.2 } }], points)
+    expect(rows.map(({ factors }) => factors['servers'])).toEqual(Array.from({ length: 11 }, () => 2))
+  })
+
+  it.each([
+    [8, 88],
+    [24, 72],
+    [96, 0],
+  ])('fill a curve of %i intervals up to 96 segments', (intervals, count) => {
+    const points = Array.from({ length: intervals + 1 }, (_, i) => point((i + 1) / 100, 1))
+    expect(grid([byLoad], points)).toHaveLength(count)
+  })
+
   it('are not computed for charts that draw no curve of theory', () => {
     const points = [point(0.2, 1), point(0.6, 1)]
     expect(

@@ -1,11 +1,17 @@
 import exp from '@stdlib/math-base-special-exp'
 import ln from '@stdlib/math-base-special-ln'
-import { chartSource } from '../../../analysis/chart/check-chart.ts'
+import { chartSource, keepsLevel } from '../../../analysis/chart/check-chart.ts'
 import { type DistributionRow, distributionRows } from '../../../analysis/csv/distributions.ts'
 import type { SeriesRow } from '../../../analysis/csv/series.ts'
 import type { TheoryRow } from '../../../analysis/csv/theory.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
-import { type RunRecord, type StudyDescription, type TheoryValue, windowOf } from '../../../analysis/record.ts'
+import {
+  type ChartSpec,
+  type RunRecord,
+  type StudyDescription,
+  type TheoryValue,
+  windowOf,
+} from '../../../analysis/record.ts'
 import { type PointNote, summarise, type SummaryRow } from '../../../analysis/summary.ts'
 import { ParameterError, resolveParameters } from '../../../models/framework/model/resolve.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
@@ -73,8 +79,8 @@ export function findingsOf(study: PlannedStudy, made: readonly RunRecord[], know
   return { description, runs, summary, theory: known.curves ?? theoryRows(study.model, description, points) }
 }
 
-/** Values of a closed form between two neighbouring design points: enough for a curve without corners. */
-const between = 12
+/** Segments of the curve of a closed form that leave no visible corner: between two design points, and across a chart. */
+const segments = { perInterval: 12, perCurve: 96 }
 
 /** With more design points than this, the curve of a system is a polygon through them: each value needs a solver. */
 const mostWithCurves = 200
@@ -115,7 +121,8 @@ export function* theoryInSteps(
 function* theoryGrid(model: Model, study: StudyDescription, points: readonly DesignPoint[]): Generator<TheoryRow[]> {
   if (Object.keys(model.theory ?? {}).length === 0) return
   const lines = study.charts.filter(
-    ({ kind, overlay, x }) => kind === 'line' && overlay !== 'none' && study.factors.some(({ name }) => name === x),
+    ({ kind, overlay, baseline, x }) =>
+      kind === 'line' && overlay !== 'none' && baseline === undefined && study.factors.some(({ name }) => name === x),
   )
   for (const [factor, charts] of groupBy(lines, ({ x }) => x)) {
     const metrics = chartedMetrics(study, charts)
@@ -125,34 +132,47 @@ function* theoryGrid(model: Model, study: StudyDescription, points: readonly Des
         metrics.some((one) => one === metric || declaredName(one) === metric),
       ),
     )
-    for (const pair of neighbours(points, factor))
-      yield rowsBetween({ ...model, theory }, study, pair, factor).filter(({ metric }) => metrics.includes(metric))
+    const shown = points.filter((point) => charts.some((chart) => showsCurveOf(study, chart, point)))
+    for (const line of linesOf(shown, factor)) {
+      const count = Math.min(segments.perInterval, Math.ceil(segments.perCurve / (line.length - 1)))
+      for (const [i, right] of count > 1 ? line.slice(1).entries() : []) {
+        const rows = rowsBetween({ ...model, theory }, study, [line[i]!, right], factor, count)
+        yield rows.filter(({ metric }) => metrics.includes(metric))
+      }
+    }
   }
 }
 
+/** Whether a chart draws the curve through a design point. */
+const showsCurveOf = ({ factors }: StudyDescription, chart: ChartSpec, { parameters }: DesignPoint): boolean =>
+  factors.every(({ name }) => name === chart.x || keepsLevel(chart, name, parameters[name] ?? ''))
+
 type Pair = readonly [left: DesignPoint, right: DesignPoint]
 
-/** Points that differ in one numeric parameter only, each with the next one. */
-function neighbours(points: readonly DesignPoint[], factor: string): Pair[] {
+/** The groups of points that differ in one numeric parameter only, each in its order. */
+function linesOf(points: readonly DesignPoint[], factor: string): DesignPoint[][] {
   const numeric = points.filter(({ parameters }) => Number.isFinite(parameters[factor]))
   const groups = groupBy(numeric, ({ parameters: { [factor]: _, ...others } }) => JSON.stringify(others))
-  return [...groups.values()].flatMap((group) => {
-    const sorted = group.toSorted((a, b) => levelOf(a, factor) - levelOf(b, factor))
-    return sorted.slice(1).map((right, index): Pair => [sorted[index] ?? right, right])
-  })
+  return Array.from(groups.values(), (group) => group.toSorted((a, b) => levelOf(a, factor) - levelOf(b, factor)))
 }
 
 function levelOf({ parameters }: DesignPoint, factor: string): number {
   return Number(parameters[factor])
 }
 
-function rowsBetween(model: Model, study: StudyDescription, [left, right]: Pair, factor: string): TheoryRow[] {
+function rowsBetween(
+  model: Model,
+  study: StudyDescription,
+  [left, right]: Pair,
+  factor: string,
+  count: number,
+): TheoryRow[] {
   const ends = theoryValues(model, [left, right]).flatMap(({ metric, value }) => (Number.isFinite(value) ? metric : []))
   const atBoth = new Set(ends.filter((metric, index) => ends.indexOf(metric) !== index))
   if (atBoth.size === 0) return []
   const low = levelOf(left, factor)
   const high = levelOf(right, factor)
-  const found = steps(low, high).flatMap((level) => accepted(model, left, factor, level))
+  const found = steps(low, high, count).flatMap((level) => accepted(model, left, factor, level))
   // Rounding may reach a neighbour, or the same number twice.
   const inside = [...new Map(found.map((point) => [point.id, point])).values()].filter((point) => {
     const level = levelOf(point, factor)
@@ -179,10 +199,10 @@ function curve(model: Model, points: readonly DesignPoint[]): TheoryValue[] {
 }
 
 /** Values between two, at equal distances or, far apart, at equal ratios; with few digits, as they go into a file. */
-function steps(left: number, right: number): number[] {
+function steps(left: number, right: number, count: number): number[] {
   const isWide = left > 0 && right / left > 1.8
-  const all = Array.from({ length: between - 1 }, (_, index) => {
-    const share = (index + 1) / between
+  const all = Array.from({ length: count - 1 }, (_, index) => {
+    const share = (index + 1) / count
     // Not Math.exp and Math.log: their last digit differs between machines.
     const value = isWide ? left * exp(share * ln(right / left)) : left + share * (right - left)
     return toDigits(value, 6)
