@@ -33,7 +33,7 @@ export class CacheRecord<Outcome extends { readonly files: readonly string[] }> 
    * @param name Tells the work from other work in the folder.
    * @param inputs All else that the outcome depends on, the code included.
    */
-  constructor(kind: 'charts' | 'types', folder: string, name: string, inputs: unknown) {
+  constructor(kind: 'charts' | 'programs' | 'types', folder: string, name: string, inputs: unknown) {
     this.#cache = cacheFolder(kind)
     this.#folder = folder
     this.#path = join(this.#cache, `${hashOf(resolve(folder, name))}.json`)

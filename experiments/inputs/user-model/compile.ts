@@ -1,13 +1,15 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname, relative, resolve } from 'node:path'
+import { isBuiltin } from 'node:module'
+import { dirname, isAbsolute, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { BuildOptions, Message, Plugin } from 'esbuild'
+import type { BuildOptions, Message, Metafile, Plugin } from 'esbuild'
 import { withSourceExcerpt } from '../../../analysis/source-excerpt.ts'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
 import { keepSources, ownCopy } from '../../../models/framework/user-code/import-program.ts'
 import { silencedVariable } from '../../../models/framework/model/program.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
 import { mendUsing } from '../../../runtime/bundle/mend-using.ts'
+import { cachedCompile, type Compiled } from './program-cache.ts'
 
 /** Collects the absolute paths of the user's files that are read, for callers that must copy them. */
 export type FilesRead = Set<string> | undefined
@@ -41,6 +43,14 @@ const decodedData: Plugin = {
   },
 }
 
+interface CompileOptions {
+  readonly inPlace?: boolean
+  readonly text?: string
+  readonly read?: FilesRead
+  readonly build?: Omit<BuildOptions, 'write' | 'metafile'>
+  readonly explain?: (error: string) => string | undefined
+}
+
 /**
  * Makes one module of a file in TypeScript or JavaScript and all that it imports, as Node 20 can run it. Types are checked apart,
  * in `type-errors.ts`. Data can be imported too: JSON as a value, `.csv` and `.txt` as text.
@@ -50,16 +60,21 @@ const decodedData: Plugin = {
  * @param options.explain better words for an error of esbuild, if there are any. The first such error is shown alone
  * @throws {ModuleFileError} when it does not compile
  */
-export async function compileModule(
-  file: string,
-  options: {
-    readonly inPlace?: boolean
-    readonly text?: string
-    readonly read?: FilesRead
-    readonly build?: Omit<BuildOptions, 'write' | 'metafile'>
-    readonly explain?: (error: string) => string | undefined
-  } = {},
-): Promise<string> {
+export async function compileModule(file: string, options: CompileOptions = {}): Promise<string> {
+  const inputs = [options.inPlace, options.text, options.build]
+  const { text, files } = await cachedCompile(file, inputs, () => compile(file, options))
+  const sources: Record<string, string> = {}
+  for (const input of files.filter((one) => !/[\\/]node_modules[\\/]/.test(`/${one}`))) {
+    const path = resolve(dirname(file), input)
+    options.read?.add(path)
+    if (/\.[cm]?[jt]sx?$/.test(path) && existsSync(path)) sources[input] = readFileSync(path, 'utf8')
+  }
+  const program = mendUsing(text) + silencedLines(sources)
+  keepSources(program, sources, dirname(file))
+  return program
+}
+
+async function compile(file: string, options: CompileOptions): Promise<Compiled> {
   const { build } = await import('esbuild')
   try {
     const { outputFiles, metafile } = await build({
@@ -81,15 +96,10 @@ export async function compileModule(
       ...(options.inPlace === true && { define: { 'import.meta.url': JSON.stringify(pathToFileURL(file).href) } }),
       ...options.build,
     })
-    const sources: Record<string, string> = {}
-    for (const input of Object.keys(metafile.inputs).filter((one) => !/[\\/]node_modules[\\/]/.test(`/${one}`))) {
-      const path = resolve(dirname(file), input)
-      options.read?.add(path)
-      if (/\.[cm]?[jt]sx?$/.test(path) && existsSync(path)) sources[input] = readFileSync(path, 'utf8')
-    }
-    const program = mendUsing(outputFiles[0]!.text) + silencedLines(sources)
-    keepSources(program, sources, dirname(file))
-    return program
+    const isEntry = (input: string): boolean => resolve(dirname(file), input) === file
+    const files = Object.keys(metafile.inputs).filter((input) => options.text === undefined || !isEntry(input))
+    const isRepeatable = Object.keys(metafile.inputs).some(isEntry) && namesEachFile(metafile, dirname(file))
+    return { text: outputFiles[0]!.text, files, isRepeatable }
   } catch (error) {
     const { errors = [] } = error as { errors?: readonly Message[] }
     if (errors.length === 0) throw error
@@ -100,6 +110,18 @@ export async function compileModule(
     const shown = explained.length > 0 ? explained.slice(0, 1) : errors
     throw new ModuleFileError(shown.map((message) => describe(message, dirname(file))).join('\n'))
   }
+}
+
+/** Whether each import is of Meanwhile, of Node, or the path of its file, with its extension and without a link. */
+function namesEachFile({ inputs }: Metafile, folder: string): boolean {
+  return Object.entries(inputs).every(([input, { imports }]) =>
+    imports.every(({ external, path, original = path }) =>
+      external === true
+        ? /^(?:meanwhile|<runtime>)/.test(path) || isBuiltin(path)
+        : (original.startsWith('.') || isAbsolute(original)) &&
+          resolve(folder, dirname(input), original) === resolve(folder, path),
+    ),
+  )
 }
 
 /** A statement that lists the lines with the comment `meanwhile-ignore`, since a program has no comments. Alone, it applies to the next line. */

@@ -3,7 +3,8 @@
  *
  * This file resolves a name or path to a model. `compile.ts` bundles a file and its imports into one module, the
  * model's program, which travels with its runs. `know-system.ts` loads parts, and makes the program of a system.
- * `policy-file.ts` loads policies, and `type-errors.ts` checks types. A user's model cannot take the name of a bundled one.
+ * `policy-file.ts` loads policies, and `type-errors.ts` checks types. `program-cache.ts` keeps unchanged programs.
+ * A user's model cannot take the name of a bundled one.
  * @module
  */
 import { existsSync, readdirSync, statSync } from 'node:fs'
@@ -23,6 +24,7 @@ import { packageRoot } from '../../../models/framework/package-root.ts'
 import { didYouMean } from '../../../models/framework/values/suggest.ts'
 import { adviceOn, isLawName, placeOfError } from '../../../models/framework/user-code/errors-of-programs.ts'
 import { compileModule, type FilesRead } from './compile.ts'
+import { analysisCache } from './program-cache.ts'
 import { lineAndCall } from './show-error.ts'
 import { tellOfFile } from '../../../models/framework/parameters/data/input-texts.ts'
 
@@ -124,7 +126,7 @@ const slowText = (shown: string, seconds: number): string =>
 /** @param shown what the file is called in messages */
 export async function importModule(shown: string, text: string): Promise<Readonly<Record<string, unknown>>> {
   try {
-    const program = await loadProgram(text)
+    const program = await loadProgram(text, analysisCache(shown, text))
     const start = process.cpuUsage()
     await program.prepare?.()
     const exports = program.evaluate()

@@ -9,6 +9,7 @@ import { CacheRecord } from '../../../analysis/cache-record.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { distRoot, packageRoot, packageVersion } from '../../../models/framework/package-root.ts'
 import { projectOf } from './register-model.ts'
+import { allAbove, settingsFiles } from './settings-files.ts'
 
 /** An error of the compiler. Lines and columns count from 1. */
 export interface TypeProblem {
@@ -46,8 +47,7 @@ export async function typeErrors(
   // The types of Meanwhile need `NoInfer`, which came with 5.4. Earlier versions would find errors in right programs.
   if (version.localeCompare('5.4', 'en', { numeric: true }) < 0) return []
   const [config] = allAbove(folder, 'tsconfig.json')
-  const settings = [...allAbove(folder, 'package.json'), ...(config === undefined ? [] : withBases(config))]
-  const texts = [...sources, ...settings].map((file) => readFileSync(file, 'utf8'))
+  const texts = [...sources, ...settingsFiles(folder)].map((file) => readFileSync(file, 'utf8'))
   const record = new CacheRecord<Checked>('types', folder, sources.toSorted().join(), [
     packageVersion(),
     version,
@@ -158,23 +158,4 @@ function compiler(program: string, cwd: string, signal: AbortSignal | undefined)
         else fail(new Error(`${relative('.', program)} has failed.`, { cause: error }))
       })
     })
-}
-
-/** A tsconfig.json, and the files that it extends by their paths. */
-function withBases(config: string): string[] {
-  const found = new Set([config])
-  for (const file of found) {
-    const bases = readFileSync(file, 'utf8').matchAll(/"extends"\s*:\s*("[^"]*"|\[[^\]]*\])/g)
-    for (const base of [...bases].flatMap(([, names]) => names!.match(/(?<=")\.[^"]*/g) ?? [])) {
-      const path = resolve(dirname(file), base.endsWith('.json') ? base : `${base}.json`)
-      if (existsSync(path)) found.add(path)
-    }
-  }
-  return [...found]
-}
-
-/** The files or folders of a name in a folder and above it, the nearest first. */
-function allAbove(folder: string, name: string): string[] {
-  const here = existsSync(join(folder, name)) ? [join(folder, name)] : []
-  return folder === dirname(folder) ? here : [...here, ...allAbove(dirname(folder), name)]
 }

@@ -49,7 +49,7 @@ export function addChecks(
   const places: CheckedPlace[] = []
   const edits: Edit[] = []
   const place = (node: AnyNode, known: Partial<CheckedPlace> = {}): number =>
-    places.push({ ...known, line: () => lineOf(node) }) - 1
+    places.push({ ...known, line: lineOf(node) }) - 1
   const pass = (node: AnyNode, method: keyof Checks, index = place(node)): void =>
     void edits.push({ node, before: `(${checksVariable}.${method}((`, behind: `), ${index}))` })
   const warn = (node: AnyNode, text: string): void => pass(node, 'reached', place(node, { text }))

@@ -2,36 +2,27 @@
 import fs from 'node:fs'
 import { devNull } from 'node:os'
 import type { AnyNode, Position, Program } from 'acorn'
-import { type Exports, silencedVariable } from '../model/program.ts'
+import { silencedVariable } from '../model/program.ts'
 import { addChecks, checksVariable } from './add-checks.ts'
-import { Checks } from './checks.ts'
+import type { CheckedPlace } from './checks.ts'
 import { type FunctionForm, nameOf } from './edit-program.ts'
 import { listReadersIn } from './list-readers.ts'
 
-export interface CheckedExports {
-  readonly exports: Exports
-  readonly checks: Checks
-}
-
 export interface CheckedProgram {
+  /** A module whose default export evaluates the program. It takes the `Checks`, and what stands for `console` and `process`. */
+  readonly text: string
+  readonly places: readonly CheckedPlace[]
   /** See `ProgramsOfRun`. */
-  readonly mayDropWaits: boolean
-  /** See `ProgramsOfRun`. */
-  readonly listReaders: ReadonlyMap<string, boolean>
+  readonly listReaders: readonly (readonly [source: string, reads: boolean])[]
   /** The lines whose warnings are silenced. */
-  readonly silenced: ReadonlySet<string>
-  readonly evaluate: () => CheckedExports
-  /** The same for a program that awaits. */
-  evaluateAndWait(): Promise<CheckedExports>
+  readonly silenced: readonly string[]
 }
 
-interface Loader {
+/** What the loader knows of a program. */
+export interface Loader {
   resolve(specifier: string): string
   /** The file and line of a position in the program, such as `model.ts:12`. */
   lineAt(position: Position): string | undefined
-  load(module: string): Promise<Exports>
-  /** The statements that are as in a bundled model, and get no checks. */
-  readonly unchanged: ReadonlySet<AnyNode>
 }
 
 /** The functions and classes of `node:fs` that change no file. */
@@ -63,46 +54,24 @@ function readOnly(specifier: string): string {
   return `data:text/javascript;base64,${btoa(lines.join('\n'))}`
 }
 
-const nowhere = { value: { write: () => true } }
-const silentConsole = new Proxy({}, { get: () => () => {} })
-const silentProcess: unknown = Object.create(process, { stdout: nowhere, stderr: nowhere })
-
-export async function withChecks(
+/** @param unchanged the statements that are as in a bundled model, and get no checks */
+export function withChecks(
   program: string,
   tree: Program,
   form: FunctionForm,
   loader: Loader,
-): Promise<CheckedProgram> {
+  unchanged: ReadonlySet<AnyNode>,
+): CheckedProgram {
   const isOwn = ({ type, loc }: AnyNode): boolean =>
     !/^(?:Import|Export|Return)/.test(type) &&
     /^(?!.*node_modules\/).*\.[cm]?[jt]sx?:\d+$/.test(loader.lineAt(loc!.end) ?? '')
   const lineOf = ({ loc }: AnyNode): string => loader.lineAt(loc!.start) ?? 'the model'
   const statements = statementsOf(tree).filter(isOwn)
-  const { edits, places } = addChecks(statements, lineOf, loader.unchanged)
+  const { edits, places } = addChecks(statements, lineOf, unchanged)
   const resolve = (specifier: string): string =>
     /^(?:node:)?fs(?:\/promises)?$/.test(specifier) ? readOnly(specifier) : loader.resolve(specifier)
   const { text } = form.module(resolve, edits, `${checksVariable}, console, process`)
-  // The program itself must run, even if it cannot take its checks.
-  const loaded = await loader.load(text).catch((error: Error) => error)
-  const silenced = silencedIn(tree)
-  const evaluate = (): CheckedExports => {
-    if (loaded instanceof Error) throw loaded
-    const checks = new Checks(places, silenced)
-    return {
-      checks,
-      exports: (loaded['default'] as (...given: unknown[]) => Exports)(checks, silentConsole, silentProcess),
-    }
-  }
-  return {
-    mayDropWaits: places.some(({ mayBeWait }) => mayBeWait),
-    listReaders: listReadersIn(statements, program),
-    silenced,
-    evaluate,
-    async evaluateAndWait() {
-      const { checks, exports } = evaluate()
-      return { checks, exports: await Promise.resolve(exports) }
-    },
-  }
+  return { text, places, listReaders: [...listReadersIn(statements, program)], silenced: silencedIn(tree) }
 }
 
 /** The statements at the top of the files of a program. Those of a policy are the body of the function that it exports. */
@@ -112,8 +81,8 @@ function statementsOf({ body }: Program): AnyNode[] {
   return isPolicy ? (exported.body as { body: AnyNode[] }).body : body
 }
 
-function silencedIn({ body }: Program): Set<string> {
+function silencedIn({ body }: Program): string[] {
   const declared = body.flatMap((one) => (one.type === 'VariableDeclaration' ? one.declarations : []))
   const list = declared.find(({ id }) => nameOf(id) === silencedVariable)?.init
-  return new Set(list?.type === 'ArrayExpression' ? list.elements.map((one) => nameOf(one!)) : [])
+  return list?.type === 'ArrayExpression' ? list.elements.map((one) => nameOf(one!)) : []
 }

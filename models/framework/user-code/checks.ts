@@ -15,7 +15,7 @@ import { isWait, tagOf, UnbegunWaits } from './unbegun-waits.ts'
 /** A place in a program that is checked. */
 export interface CheckedPlace extends Partial<FieldRead> {
   /** Such as `model.ts:12`. */
-  readonly line: () => string
+  readonly line: string
   /** Where a value is dropped: what to advise if it is a wait that never begins. */
   readonly remedy?: keyof typeof remedies
   /** Whether what is called there has the name of something that makes a wait. A checking run goes on until it has seen the value. */
@@ -290,7 +290,7 @@ export class Checks implements ProgramChecks {
     this.reportUnshared()
     return [...this.found].flatMap(([index, { kind, text }]) => {
       if (kind === 'cause' || (kind === 'suspect' && this.isSilenced(index))) return []
-      const subject = this.places[index]!.line()
+      const subject = this.places[index]!.line
       return kind === 'suspect' ? warningAt(subject, text) : { kind, subject, text: `${subject}: ${text}` }
     })
   }
@@ -304,7 +304,7 @@ export class Checks implements ProgramChecks {
     const isCaught = (text: string): boolean => text.startsWith('this catch')
     return [...this.found]
       .toReversed()
-      .flatMap(([index, { text }]) => (isCaught(text) ? [] : `${this.places[index]!.line()}: ${text}`))
+      .flatMap(([index, { text }]) => (isCaught(text) ? [] : `${this.places[index]!.line}: ${text}`))
   }
 
   private report(index: number, kind: Problem['kind'], text: string): void {
@@ -312,7 +312,7 @@ export class Checks implements ProgramChecks {
   }
 
   private isSilenced(index: number): boolean {
-    return this.silenced.size > 0 && this.silenced.has(this.places[index]!.line())
+    return this.silenced.size > 0 && this.silenced.has(this.places[index]!.line)
   }
 
   /** @param isOver whether those that the program has kept have had their time to begin */
@@ -363,7 +363,7 @@ export class Checks implements ProgramChecks {
   /** A model and each policy are compiled apart, so they cannot tell each other anything through a file that they import. */
   private reportUnshared(): void {
     const others = (this.checking!.checks as Checks[]).filter((one) => one.places !== this.places)
-    const inFile = (checks: Checks, index: number): string => checks.places[index]!.line().replace(/.*\//, '')
+    const inFile = (checks: Checks, index: number): string => checks.places[index]!.line.replace(/.*\//, '')
     const shared = new Set(others.flatMap((one) => [...one.topLevel.keys()].map((index) => inFile(one, index))))
     this.noteChanges()
     for (const [index, { hasChanged }] of this.topLevel) {

@@ -13,8 +13,14 @@ export interface Edit {
 
 export interface EditedProgram {
   readonly text: string
-  /** The column of a position in the text without the edits. */
-  columnWithout(line: number, column: number): number
+  /** In the order of the text. Their positions are those without the edits. */
+  readonly insertions: readonly Insertion[]
+}
+
+export interface Insertion {
+  readonly line: number
+  readonly column: number
+  readonly length: number
 }
 
 export const treeOf = (program: string): Program =>
@@ -57,14 +63,7 @@ export function edited(program: string, edits: readonly Edit[]): EditedProgram {
     text += program.slice(from, kept).replaceAll(/./g, ' ') + program.slice(kept, at) + inserted
     from = at
   }
-  return {
-    text,
-    columnWithout: (line, column) =>
-      insertions.reduce(
-        (left, one) => (one.line === line && one.column < left ? Math.max(one.column, left - one.text.length) : left),
-        column,
-      ),
-  }
+  return { text, insertions: insertions.map(({ line, column, text: { length } }) => ({ line, column, length })) }
 }
 
 /** How a module becomes the body of a function that returns its exports. */
@@ -113,11 +112,11 @@ export function asFunction(program: string, tree: Program): FunctionForm {
           : [],
       )
       const replaced = dynamic.map((node) => ({ node, before: resolved(node), blanks: node.end - node.start }))
-      const { text, columnWithout } = edited(body, [...removed, ...replaced, ...edits])
+      const { text, insertions } = edited(body, [...removed, ...replaced, ...edits])
       const opening = `export default ${awaits ? 'async ' : ''}(${parameters}) => {`
       return {
         text: `${opening}${text}\n;return { ${exported.join(', ')} } }\n${imports.join('\n')}\n`,
-        columnWithout: (line, column) => columnWithout(line, line === 1 ? column - opening.length : column),
+        insertions: [{ line: 1, column: 0, length: opening.length }, ...insertions],
       }
     },
   }

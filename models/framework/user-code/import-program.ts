@@ -2,9 +2,9 @@
  * Loads a user's *program*, and finds mistakes in it. A program is the text of one module, which
  * `experiments/inputs/user-model/compile.ts` has compiled from the user's files.
  *
- * This file imports a program as a function (`edit-program.ts`). A run calls it afresh unless `top-level-state.ts` finds
- * the last evaluation unchanged, so runs share no state. `copy-hash.ts` finds the unchanged files of a copied model.
- * `checked-program.ts` imports it a second time for checking runs: `add-checks.ts` inserts calls to `checks.ts`,
+ * `analyse-program.ts` turns a program into a function (`edit-program.ts`), which this file imports. A run calls it afresh
+ * unless `top-level-state.ts` finds the last evaluation unchanged, so runs share no state. `copy-hash.ts` finds the unchanged files of a copied model.
+ * `checked-program.ts` makes a second function for checking runs: `add-checks.ts` inserts calls to `checks.ts`,
  * which detects mistakes such as a misspelt field or a wait that never begins.
  * `errors-of-programs.ts` finds the user's line of an error, and `lower-using.ts` makes `using` faster.
  * @module
@@ -14,15 +14,16 @@ import { createRequire, SourceMap } from 'node:module'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
-import type { AnyNode, Position } from 'acorn'
+import type { Position } from 'acorn'
 import { type Exports, type Program, programsOfRuns } from '../model/program.ts'
 import { runningCode } from '../model/running-code.ts'
 import { shortHash } from '../values/hash.ts'
 import { getOrInsert } from '../values/maps.ts'
 import { didYouMean } from '../values/suggest.ts'
-import type { CheckedExports } from './checked-program.ts'
-import type { EditedProgram } from './edit-program.ts'
-import type { TopLevel } from './top-level-state.ts'
+import type { AnalysedProgram } from './analyse-program.ts'
+import type { Checks } from './checks.ts'
+import type { Insertion } from './edit-program.ts'
+import { type TopLevel, unchangedTest } from './top-level-snapshot.ts'
 import { compiledRoot, packageRoot } from '../package-root.ts'
 
 /** What a program imports `meanwhile/models` as: a name for the copy that runs it, whichever that is. */
@@ -42,10 +43,17 @@ interface Sources {
 /** Programs that were imported, by the hash under which stacks show them. */
 const programs = new Map<string, ImportedProgram>()
 
-interface ImportedProgram extends Partial<Pick<EditedProgram, 'columnWithout'>> {
+interface ImportedProgram {
   readonly text: string
+  readonly insertions?: readonly Insertion[]
   map?: SourceMap
-  silenced?: ReadonlySet<string>
+  readonly silenced?: ReadonlySet<string>
+}
+
+/** Keeps the analysis of one program from command to command. */
+export interface AnalysisCache {
+  recall(): AnalysedProgram | undefined
+  remember(analysed: AnalysedProgram): void
 }
 
 const imported = new Map<string, Promise<Program>>()
@@ -61,11 +69,11 @@ export async function importProgram(text: string): Promise<Exports> {
 }
 
 /** What it imports of Meanwhile is this copy: two copies of the engine would refuse the objects of each other. */
-export function loadProgram(text: string): Promise<Program> {
+export function loadProgram(text: string, cache?: AnalysisCache): Promise<Program> {
   const name = shortHash(text, 16)
   return getOrInsert(imported, name, async () => {
     programs.set(name, { text })
-    if (hasOwnFiles(text)) return await withOwnFiles(text, name)
+    if (hasOwnFiles(text)) return await withOwnFiles(text, name, cache)
     const linked = text.replaceAll(/"(meanwhile:[^"]*)"/g, (_, path: string) => JSON.stringify(inThisCopy(path)))
     const exports = await importText(linked, name)
     return { evaluate: () => exports }
@@ -116,31 +124,39 @@ runningCode.lineOf = ({ stack = '' }) => {
 const programAt = (frame: string): ImportedProgram | undefined =>
   programs.get(/meanwhile:([^():]+):\d/.exec(frame)?.[1] ?? '')
 
-async function withOwnFiles(text: string, name: string): Promise<Program> {
-  const [{ asFunction, treeOf }, { fasterUsing }, { withChecks }, state, { compareCopy }] = await Promise.all([
-    import('./edit-program.ts'),
-    import('./lower-using.ts'),
-    import('./checked-program.ts'),
-    import('./top-level-state.ts'),
-    import('./copy-hash.ts'),
-  ])
-  const lineAt = ({ line, column }: Position): string | undefined => placeOf(name, line, column)?.replace(/:\d+$/, '')
-  const tree = treeOf(text)
-  const form = asFunction(text, tree)
-  // The bundled models are tested to keep no state between runs, and need no checks.
-  const { isUnchanged = false, unchanged = new Set<AnyNode>() } = compareCopy(text, tree) ?? {}
-  const edits = [
-    ...fasterUsing(tree),
-    ...(form.awaits ? [] : state.reportingTopLevel(tree, (one) => unchanged.has(one))),
-  ]
-  const plain = form.module(inThisCopy, edits, `${state.topLevelVariable} = {}`)
-  programs.set(name, { text, columnWithout: plain.columnWithout })
+/** A program is analysed once: workers get the result from the thread that starts them. */
+async function analysisOf(text: string, name: string, cache: AnalysisCache | undefined): Promise<AnalysedProgram> {
+  const key = `${ownCopy}analysis/${name}`
+  let analysed = (getEnvironmentData(key) as AnalysedProgram | undefined) ?? cache?.recall()
+  if (analysed === undefined) {
+    const { analyseProgram } = await import('./analyse-program.ts')
+    const lineAt = ({ line, column }: Position): string | undefined => placeOf(name, line, column)?.replace(/:\d+$/, '')
+    analysed = analyseProgram(text, { resolve: inThisCopy, lineAt })
+    cache?.remember(analysed)
+  }
+  setEnvironmentData(key, analysed)
+  return analysed
+}
+
+interface CheckedExports {
+  readonly exports: Exports
+  readonly checks: Checks
+}
+
+const nowhere = { value: { write: () => true } }
+const silentConsole = new Proxy({}, { get: () => () => {} })
+const silentProcess: unknown = Object.create(process, { stdout: nowhere, stderr: nowhere })
+
+async function withOwnFiles(text: string, name: string, cache: AnalysisCache | undefined): Promise<Program> {
+  const { awaits, plain, checked } = await analysisOf(text, name, cache)
+  const silenced = new Set(checked?.silenced)
+  programs.set(name, { text, insertions: plain.insertions, silenced })
   const evaluate = (await importText(plain.text + mapForDebugger(text), name))['default'] as (top?: TopLevel) => Exports
   /** The last evaluations. Those of a program that awaits are made by `prepare`. */
   let last: Exports | undefined
   let lastChecked: CheckedExports | undefined
   const afresh = (top?: TopLevel): Exports => {
-    if (form.awaits) return last!
+    if (awaits) return last!
     try {
       return (last = evaluating(() => evaluate(top)))
     } catch (error) {
@@ -154,38 +170,49 @@ async function withOwnFiles(text: string, name: string): Promise<Program> {
   const forRun = (): Exports => {
     if (shared === undefined) {
       const top: TopLevel = { hasOpaque: false, captured: [] }
-      shared = { exports: afresh(top), isUnchanged: state.unchangedTest(top) }
+      shared = { exports: afresh(top), isUnchanged: unchangedTest(top) }
     } else if (shared.isUnchanged?.() !== true) {
       shared.isUnchanged = undefined
       return afresh()
     }
     return shared.exports
   }
-  if (isUnchanged) return { evaluate: () => afresh(), forRun, isUnchangedCopy: true }
+  if (checked === undefined) return { evaluate: () => afresh(), forRun, isUnchangedCopy: true }
   programs.set(`${name}-checked`, { text })
-  const load = (module: string): Promise<Exports> => importText(module, `${name}-checked`)
-  const checked = await withChecks(text, tree, form, { resolve: inThisCopy, lineAt, load, unchanged })
-  programs.get(name)!.silenced = checked.silenced
+  const { Checks } = await import('./checks.ts')
+  // The program itself must run, even if it cannot take its checks.
+  const loaded = await importText(checked.text, `${name}-checked`).catch((error: Error) => error)
+  const evaluateChecked = (): CheckedExports => {
+    if (loaded instanceof Error) throw loaded
+    const checks = new Checks(checked.places, silenced)
+    const evaluateWith = loaded['default'] as (...given: unknown[]) => Exports
+    return { checks, exports: evaluateWith(checks, silentConsole, silentProcess) }
+  }
+  const awaitChecked = async (): Promise<CheckedExports> => {
+    const { checks, exports } = evaluateChecked()
+    return { checks, exports: await Promise.resolve(exports) }
+  }
+  const mayDropWaits = checked.places.some(({ mayBeWait }) => mayBeWait)
   return {
     evaluate: () => afresh(),
     forRun,
     join(sim, given) {
       const programs = programsOfRuns.get(sim) ?? {}
       programs.hasPrograms = true
-      programs.mayDropWaits ||= checked.mayDropWaits
+      programs.mayDropWaits ||= mayDropWaits
       const readers = (programs.listReaders ??= new Map())
       // The same text can call something else in another program.
       for (const [source, reads] of checked.listReaders) readers.set(source, reads && readers.get(source) !== false)
       if (programs.checking === undefined) return undefined
-      const own = form.awaits ? lastChecked : evaluating(checked.evaluate)
+      const own = awaits ? lastChecked : evaluating(evaluateChecked)
       if (own === undefined) throw new Error('the program cannot be evaluated with its checks.')
       own.checks.begin(sim, programs.checking, given)
       return own.exports
     },
-    ...(form.awaits && {
+    ...(awaits && {
       async prepare() {
         last = await Promise.resolve(evaluate()).catch((error: unknown) => last ?? Promise.reject(error))
-        lastChecked = await checked.evaluateAndWait().catch(() => undefined)
+        lastChecked = await awaitChecked().catch(() => undefined)
       },
     }),
   }
@@ -195,8 +222,19 @@ async function withOwnFiles(text: string, name: string): Promise<Program> {
 export function placeInProgram(line: string): string | undefined {
   const [, name = '', row, column] = /meanwhile:([^():]+):(\d+):(\d+)/.exec(line) ?? []
   const at = Number(column) - 1
-  return placeOf(name, Number(row), programs.get(name)?.columnWithout?.(Number(row), at) ?? at)
+  return placeOf(name, Number(row), columnWithout(programs.get(name)?.insertions ?? [], Number(row), at))
 }
+
+/** The column of a position in the text without the insertions. */
+const columnWithout = (insertions: readonly Insertion[], line: number, column: number): number =>
+  insertions.reduce(
+    (left, one) => (one.line === line && one.column < left ? Math.max(one.column, left - one.length) : left),
+    column,
+  )
+
+/** Whether a debugger can attach to this process. */
+export const isDebugged = (): boolean =>
+  process.features.inspector && (createRequire(import.meta.url)('node:inspector') as Inspector).url() !== undefined
 
 /** A source map identifies the files of a program, whatever is added to its text. */
 const keyOfSources = (program: string): string => ownCopy + shortHash(sourceMap.exec(program)?.[1] ?? '', 16)
@@ -207,8 +245,7 @@ const keyOfSources = (program: string): string => ownCopy + shortHash(sourceMap.
  * @param folder from which their names start
  */
 export function keepSources(program: string, texts: Readonly<Record<string, string>>, folder: string): void {
-  const isDebugged = process.features.inspector && (createRequire(import.meta.url)('node:inspector') as Inspector).url()
-  setEnvironmentData(keyOfSources(program), { texts, ...(isDebugged && { folder }) } satisfies Sources)
+  setEnvironmentData(keyOfSources(program), { texts, ...(isDebugged() && { folder }) } satisfies Sources)
 }
 
 const sourcesOf = (program: string): Sources | undefined =>
@@ -236,9 +273,8 @@ export function sourceInProgram(line: string, file: string): string | undefined 
  */
 function placeOf(name: string, line: number, column: number): string | undefined {
   const program = programs.get(name)
-  const encoded = program && sourceMap.exec(program.text)?.[1]
-  if (program === undefined || encoded === undefined) return undefined
-  program.map ??= new SourceMap(JSON.parse(Buffer.from(encoded, 'base64').toString('utf8')))
+  if (program === undefined || (program.map === undefined && !hasOwnFiles(program.text))) return undefined
+  program.map ??= new SourceMap(JSON.parse(Buffer.from(sourceMap.exec(program.text)![1]!, 'base64').toString('utf8')))
   const entry = program.map.findEntry(line - 1, column)
   return 'originalSource' in entry
     ? `${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}`

@@ -8,26 +8,13 @@
  */
 import type { AnyNode, AssignmentProperty, Function as FunctionNode, Pattern, Program } from 'acorn'
 import { full, fullAncestor } from 'acorn-walk'
-import { caught } from '../values/value-problem.ts'
 import { type Edit, nameOf } from './edit-program.ts'
+import { transparent } from './top-level-snapshot.ts'
 
 /** The parameter through which an evaluation fills in its `TopLevel`. */
 export const topLevelVariable = '__meanwhileTop'
 
-/** What an evaluation reports about itself. */
-export interface TopLevel {
-  /** Set when a function runs that makes something opaque. It matters only during the evaluation. */
-  hasOpaque: boolean
-  /** Reads its variables; absent if it may have state that they do not show. */
-  variables?: () => unknown[]
-  /** Each reads the variables that one closure has captured. Present only during the evaluation. */
-  captured?: (() => unknown[])[] | undefined
-}
-
 const isFunction = (node: AnyNode | undefined): node is AnyNode & FunctionNode => node !== undefined && 'params' in node
-
-/** Objects of these classes show their whole state. */
-const transparent = /^(?:Map|Set|(?:(?:Big)?(?:Float|Int|Uint)\d+)?Array|RegExp|Object|Module|String|Number|Boolean)$/
 
 /** The methods of arrays that keep no function that they are given. */
 const iterating = /^(?:map|flatMap|filter|find|some|every|reduce|forEach|from|sort|toSorted)$/
@@ -128,57 +115,4 @@ function boundBy(pattern: Pattern | AssignmentProperty | null): string[] {
   if (pattern?.type === 'Property') return boundBy(pattern.value)
   if (pattern?.type === 'RestElement') return boundBy(pattern.argument)
   return pattern?.type === 'AssignmentPattern' ? boundBy(pattern.left) : []
-}
-
-/** A test of whether an evaluation is still as it is now; undefined if that cannot be told. */
-export function unchangedTest(top: TopLevel): (() => boolean) | undefined {
-  const { hasOpaque, variables, captured = [] } = top
-  top.captured = undefined
-  if (hasOpaque || variables === undefined) return undefined
-  const snapshot = (): unknown[] | undefined => {
-    // A captured variable may never have been initialised.
-    const roots = caught(ReferenceError, () => [variables, ...captured].flatMap((read) => read()))
-    return roots instanceof Error ? undefined : snapshotOf(roots)
-  }
-  const first = snapshot()
-  if (first === undefined) return undefined
-  const isSame = (a: unknown, b: unknown): boolean =>
-    a instanceof Bytes && b instanceof Bytes ? a.content.equals(b.content) : Object.is(a, b)
-  return () => {
-    const now = snapshot()
-    return now?.length === first.length && now.every((value, i) => isSame(value, first[i]))
-  }
-}
-
-/** A copy of the content of a typed array. */
-class Bytes {
-  readonly content: Buffer
-
-  constructor({ buffer, byteOffset, byteLength }: ArrayBufferView) {
-    this.content = Buffer.from(new Uint8Array(buffer, byteOffset, byteLength))
-  }
-}
-
-/** All keys and values that some values lead to; undefined if an object hides its state, as a date or an iterator does. */
-function snapshotOf(roots: readonly unknown[]): unknown[] | undefined {
-  const values = [...roots]
-  const seen = new Set<unknown>()
-  // The loop also visits what it adds.
-  for (const value of values) {
-    if (Object(value) !== value || value instanceof Bytes || seen.has(value)) continue
-    seen.add(value)
-    const tag = Object.prototype.toString.call(value).slice('[object '.length, -1)
-    // Only stateless statements get here with a weak collection, whose keys then belong to a run.
-    if (typeof value !== 'function' && !transparent.test(tag.replace('Weak', ''))) return undefined
-    if (ArrayBuffer.isView(value)) {
-      values.push(new Bytes(value))
-      continue
-    }
-    if (value instanceof Map || value instanceof Set) for (const [key, item] of value.entries()) values.push(key, item)
-    // No getter is called. The prototype of a generator function would pass for a generator.
-    for (const key of Reflect.ownKeys(value as object))
-      if (key !== 'prototype' || !tag.endsWith('GeneratorFunction'))
-        values.push(key, Object.getOwnPropertyDescriptor(value, key)!.value)
-  }
-  return values
 }
