@@ -10,11 +10,11 @@ import { setImmediate } from 'node:timers/promises'
 import { getHeapStatistics } from 'node:v8'
 import { createContext, Script } from 'node:vm'
 import type { RunRecord } from '../../../analysis/record.ts'
-import type { Simulation } from '../../../engine/index.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import { hasCode } from '../../../models/framework/model/description.ts'
+import { EndedEarly } from '../../../models/framework/model/simulate.ts'
 import { type FileContent, takeFiles } from '../../../models/framework/parameters/data/input-texts.ts'
-import { hasOwnFiles } from '../../../models/framework/user-code/import-program.ts'
+import { hasOwnFiles, isDebugged } from '../../../models/framework/user-code/import-program.ts'
 import { failureOf, modelOf, stretchesOf } from './execute-run.ts'
 import { memoryForecast, memoryLimit } from './memory-meter.ts'
 import { RunClock } from './run-clock.ts'
@@ -29,6 +29,12 @@ const longestTurn = 750
 /** Bytes that a model can allocate in a millisecond, at most. A turn must be terminated before it can fill the heap. */
 const fastestAllocation = 3e6
 
+/**
+ * A run that has done less than this share after so many milliseconds is long. It moves to a worker while that costs
+ * little, since it would have to start again if the process were suspended within a turn.
+ */
+const longRun = { share: 0.02, after: 1000 }
+
 /** What lets a user's program end the process, outlast its run or change globals, or shows if a run is started twice. */
 const sideEffects =
   /\b(?:process[.[]\S|(?:console|globalThis|prototype|async|await|Promise|queueMicrotask|set(?:Timeout|Interval|Immediate)|__require)\b|import\(|from "(?!meanwhile:))/
@@ -42,7 +48,7 @@ function refuseExit(): never {
 }
 
 /** The errors that are for a worker to report: it has a larger stack and its own memory, and may exit. */
-const trouble = /memory|too deeply|call stack|allocation failed|process\.exit/i
+const trouble = /memory|too deeply|call stack|allocation failed|process\.exit|too long for the main thread/i
 
 export class MainThread {
   /** Whether it has a batch. It takes one at a time. */
@@ -58,6 +64,7 @@ export class MainThread {
   async run(batch: Batch): Promise<BatchResult> {
     this.isBusy = true
     const start = performance.now()
+    const usage = process.cpuUsage()
     const result: Results = { records: [] }
     const models = await this.#modelsOf(batch)
     if (models === undefined) this.isRetired = true
@@ -67,13 +74,16 @@ export class MainThread {
       while (!this.#takeTurn(runs))
     }
     this.isBusy = false
-    return { ...result, elapsed: performance.now() - start }
+    // The time that other processes have taken on a busy machine is no reason for more threads.
+    const { user, system } = process.cpuUsage(usage)
+    return { ...result, elapsed: Math.min(performance.now() - start, (user + system) / 1000) }
   }
 
   /** The model of each run. Undefined unless this thread can load and run them all. */
   async #modelsOf({ specs, files }: Batch): Promise<Model[] | undefined> {
     takeFiles(files)
-    if (Object.values(files).some(needsWorker)) return undefined
+    // A breakpoint would end the turn.
+    if (Object.values(files).some(needsWorker) || isDebugged()) return undefined
     const models = await Promise.all(specs.map(modelOf)).catch(() => undefined)
     return models?.some(({ system }) => hasCode(system)) ? undefined : models
   }
@@ -108,7 +118,14 @@ export class MainThread {
       if (under.isStopped) break
       under.begin(index)
       const model = models[index]!
-      const watch = watched(model, spec, listener, (sim) => this.#pauseIfDue(sim))
+      const began = clock()
+      const watch = watched(model, spec, listener, (sim) => {
+        const isLong = clock() - began > longRun.after && sim.now < longRun.share * spec.horizon
+        // The horizon says nothing about a model that may end by itself.
+        if (isLong && spec.horizon < Infinity && model.laws?.ends === undefined)
+          throw new EndedEarly('The run is too long for the main thread.')
+        if (clock() >= this.#turnEnd) sim.pause()
+      })
       let record: RunRecord
       try {
         record = yield* stretchesOf(model, spec, batch.eventList, watch)
@@ -121,10 +138,6 @@ export class MainThread {
       if (this.isRetired || clock() - start > batch.budget) break
     }
     under.end()
-  }
-
-  #pauseIfDue(sim: Simulation): void {
-    if (clock() >= this.#turnEnd) sim.pause()
   }
 }
 
