@@ -140,7 +140,7 @@ export const benches: Readonly<Record<string, Bench>> = {
     before: libraries,
   },
   studies: {
-    subject: 'the five main studies against plain programs and SimPy, warm and as whole commands',
+    subject: 'whole commands and the five main studies against simjs, SimPy and plain programs',
     command: 'build/bench/simulators/studies/main.js',
   },
   study: {

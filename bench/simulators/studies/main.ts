@@ -1,9 +1,9 @@
 /**
  * `npm run bench -- studies`: the five main studies against a program for each study alone (plain/), and against SimPy
- * (simpy/). Every program prints the `Report` of report.ts, and agreement.ts tests their means against ours.
+ * (simpy/). whole-commands.ts adds two commands against simjs and SimPy (peers/). Every program prints the `Report` of
+ * report.ts, and agreement.ts tests their means against ours.
  * @module
  */
-import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse as parseCsv } from 'csv-parse/sync'
@@ -17,6 +17,7 @@ import { countOf, matching, runProgram } from '../../program.ts'
 import { python } from '../peers/peers.ts'
 import { type Comparison, comparisons, disagreements } from './agreement.ts'
 import { type Report, serversRun } from './report.ts'
+import { commandsTable, installedPeers, measureCommand, simPyOnCPython, wholeCommands } from './whole-commands.ts'
 
 interface Study {
   readonly name: string
@@ -94,25 +95,32 @@ function row({ name, atMost }: Study, rounds: readonly Round[]): string {
 }
 
 const usage = `npm run bench -- studies [--rounds 3] [--filter TEXT]
-Measures the CPU time of the five main studies against plain programs and SimPy, warm and as whole commands. A round
-takes about two minutes. Ends with 1 unless the means agree. BENCH_PYTHON names the interpreter for SimPy.`
+Measures the CPU time of two whole commands against simjs and SimPy (--filter whole), and of the five main studies against
+plain programs and SimPy. A round takes about three minutes. Ends with 1 unless the means agree. BENCH_PYTHON and
+BENCH_PYPY name the interpreters for SimPy.`
 
 await runProgram(usage, { rounds: '3', filter: '' }, (options) => {
   const count = countOf('rounds', options.rounds)
-  const chosen = matching(studies, options.filter).map((study) => ({ study, rounds: [] as Round[] }))
-  const withSimPy = spawnSync(python, ['-c', 'import simpy']).status === 0
-  if (!withSimPy) console.error(`SimPy is skipped: ${python} lacks it. Install python3-simpy3, or set BENCH_PYTHON.`)
+  const chosen = matching([...wholeCommands, ...studies], options.filter).map((work) => ({
+    work,
+    rounds: [] as Record<string, number>[],
+  }))
+  const peers = installedPeers()
   let all: Comparison[] = []
   for (let round = 0; round < count; round++)
-    for (const { study, rounds } of chosen) {
-      const { seconds, compared } = measure(study, round, withSimPy)
+    for (const { work, rounds } of chosen) {
+      const { seconds, compared } =
+        'atMost' in work ? measure(work, round, peers.includes(simPyOnCPython)) : measureCommand(work, round, peers)
       rounds.push(seconds)
       // Seeds are fixed, so all rounds have the same results.
       if (round === 0) all = all.concat(compared)
       const times = Object.entries(seconds).map(([side, time]) => `${side} ${time.toFixed(2)} s`)
-      console.error(`Round ${round + 1} of ${count}, ${study.name}: ${times.join(', ')}`)
+      console.error(`Round ${round + 1} of ${count}, ${work.name}: ${times.join(', ')}`)
     }
-  console.log(`\n${[header, ...chosen.map(({ study, rounds }) => row(study, rounds))].join('\n')}\n`)
+  const commands = chosen.flatMap(({ work, rounds }) => ('atMost' in work ? [] : { name: work.name, rounds }))
+  const rows = chosen.flatMap(({ work, rounds }) => ('atMost' in work ? row(work, rounds) : []))
+  if (commands.length > 0) console.log(`\n${commandsTable(commands, peers)}\n`)
+  if (rows.length > 0) console.log(`\n${[header, ...rows].join('\n')}\n`)
   const differing = disagreements(all, level)
   const verdict = differing.length === 0 ? 'All' : `Only ${all.length - differing.length} of`
   console.log(

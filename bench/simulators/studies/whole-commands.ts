@@ -1,0 +1,141 @@
+// Two commands from the docs against the same work in other simulators (peers/), each timed as a whole process.
+import { spawnSync } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parse } from 'csv-parse/sync'
+import { groupBy } from '../../../analysis/group-by.ts'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
+import { median } from '../../../analysis/statistics/sample-quantile.ts'
+import { packageRoot } from '../../../models/framework/package-root.ts'
+import { timeCommand } from '../../fresh-process.ts'
+import { python } from '../peers/peers.ts'
+import { type Comparison, comparisons } from './agreement.ts'
+import type { PointRuns, Report } from './report.ts'
+
+export interface Peer {
+  readonly name: string
+  readonly interpreter: string
+  /** Of its programs in peers/. */
+  readonly extension: string
+  /** The arguments of the interpreter that succeed if it has the library. */
+  readonly probe: readonly string[]
+  /** How to get it. */
+  readonly remedy: string
+}
+
+const importSimPy = ['-c', 'import simpy']
+
+export const simPyOnCPython: Peer = {
+  name: 'SimPy on CPython',
+  interpreter: python,
+  extension: 'py',
+  probe: importSimPy,
+  remedy: 'Install python3-simpy3, or set BENCH_PYTHON.',
+}
+
+const peers: readonly Peer[] = [
+  {
+    name: 'simjs',
+    interpreter: process.execPath,
+    extension: 'cjs',
+    probe: ['-e', "require.resolve('simjs')"],
+    remedy: 'Install it with npm run libraries.',
+  },
+  {
+    name: 'SimPy on PyPy',
+    interpreter: process.env['BENCH_PYPY'] ?? 'pypy3',
+    extension: 'py',
+    probe: importSimPy,
+    remedy: 'Install pypy3 and python3-simpy3, or set BENCH_PYPY.',
+  },
+  simPyOnCPython,
+]
+
+/** The peers that this machine has. It says which it lacks. */
+export function installedPeers(): Peer[] {
+  return peers.filter(({ name, interpreter, probe, remedy }) => {
+    const isThere = spawnSync(interpreter, probe, { cwd: packageRoot }).status === 0
+    if (!isThere) console.error(`${name} is skipped. ${remedy}`)
+    return isThere
+  })
+}
+
+export interface WholeCommand {
+  readonly name: string
+  /** The name of its files in peers/. */
+  readonly program: string
+  /** Runs our command, and gives its CPU time, s, and the text of its `runs.csv`. */
+  run(folder: string): { cpu: number; runs: string }
+}
+
+const meanwhile = (...words: string[]): ReturnType<typeof timeCommand> =>
+  timeCommand([process.execPath, join(packageRoot, 'dist/cli/main.js'), ...words])
+
+export const wholeCommands: readonly WholeCommand[] = [
+  {
+    name: "whole command: the README's sweep",
+    program: 'pool',
+    run(folder) {
+      const factors = ['--vary', 'threads=1..6', '--vary', 'clients=16,32']
+      const { cpu } = meanwhile('sweep', 'threads/thread-pool', ...factors, '--out', folder)
+      return { cpu, runs: readFileSync(join(folder, 'runs.csv'), 'utf8') }
+    },
+  },
+  {
+    name: 'whole command: the model of guide 7',
+    program: 'choices',
+    run(folder) {
+      const guide = readFileSync(join(packageRoot, 'docs/guide/7-write-a-model.md'), 'utf8')
+      const file = join(folder, 'choices.ts')
+      writeFileSync(file, /^\/\/ choices\.ts$[^]*?(?=^```)/m.exec(guide)![0])
+      // Ten replications at 16 arrivals a second are two million customers.
+      const { cpu, output } = meanwhile('run', file, '--horizon', '12500s', '--csv')
+      return { cpu, runs: output }
+    },
+  },
+]
+
+/** One round. The order of the sides is reversed in every other round. */
+export function measureCommand(
+  command: WholeCommand,
+  round: number,
+  others: readonly Peer[],
+): { seconds: Record<string, number>; compared: Comparison[] } {
+  using scratch = scratchFolder('whole-command')
+  const runPeers = (chosen: readonly Peer[]): { name: string; cpu: number; output: string }[] =>
+    chosen.map(({ name, interpreter, extension }) => {
+      const file = join(packageRoot, 'bench/simulators/studies/peers', `${command.program}.${extension}`)
+      return { name, ...timeCommand([interpreter, file]) }
+    })
+  const before = runPeers(round % 2 === 0 ? [] : others.toReversed())
+  const ours = command.run(scratch.path)
+  const theirs = [...before, ...runPeers(round % 2 === 0 ? others : [])]
+  const rows: Record<string, number>[] = parse(ours.runs, { columns: true, cast: true })
+  const byPoint = groupBy(rows, (row) => row['point'])
+  const points = Array.from(byPoint.values(), (runs): PointRuns => ({ point: runs[0]!, runs }))
+  return {
+    seconds: { Meanwhile: ours.cpu, ...Object.fromEntries(theirs.map(({ name, cpu }) => [name, cpu])) },
+    compared: theirs.flatMap(({ name, output }) =>
+      comparisons(`${command.name} in ${name}`, points, (JSON.parse(output) as Report).points),
+    ),
+  }
+}
+
+/** The medians of each peer's time over ours, as a table with the fastest peer first. */
+export function commandsTable(
+  measured: readonly { name: string; rounds: readonly Record<string, number>[] }[],
+  others: readonly Peer[],
+): string {
+  const rows = others.map(({ name }) => ({
+    name,
+    ratios: measured.map(({ rounds }) => median(rounds.map((round) => round[name]! / round['Meanwhile']!))),
+  }))
+  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
+  return [
+    line(['CPU time over ours', ...measured.map(({ name }) => name)]),
+    `|---|${'---|'.repeat(measured.length)}`,
+    ...rows
+      .toSorted((a, b) => a.ratios[0]! - b.ratios[0]!)
+      .map(({ name, ratios }) => line([name, ...ratios.map((ratio) => ratio.toPrecision(3))])),
+  ].join('\n')
+}
