@@ -8,6 +8,7 @@ import type { RunRecord } from '../../../analysis/record.ts'
 import type { EventListKind, Simulation } from '../../../engine/index.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import { takeFiles, textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
+import { plainSystemIn } from '../../../models/framework/parameters/programs.ts'
 import { adviceOn, placeOfError } from '../../../models/framework/user-code/errors-of-programs.ts'
 import { loadModel } from '../../../models/framework/catalogue/registry.ts'
 import { packageRoot } from '../../../models/framework/package-root.ts'
@@ -187,28 +188,15 @@ function placeInModel({ stack = '' }: Error): string | undefined {
   return undefined
 }
 
-/** What `programOfSystem` writes for a system of built-in parts. */
-const plain = /^import \{ system \} from "meanwhile:\/parts"\n\nexport default system\((\{\n[^]*\n\}), \[\]\)\n$/
-
 /**
  * The model of a program that only describes a system of built-in parts; undefined for any other. It is what the program exports,
  * but to import the program would load every kind of part.
  */
 async function plainSystem(program: string): Promise<Model | undefined> {
-  const system = systemIn(textOfValue(program) ?? '')
+  const system = plainSystemIn(textOfValue(program) ?? '') as System | undefined
   if (system === undefined) return undefined
   const { loadKinds } = await import('../../../models/parts/kinds.ts')
   const { modelOfSystem } = await import('../../../models/framework/systems/system.ts')
   const names = Object.values(system.parts).map(({ part }) => part)
   return { ...modelOfSystem(system, await loadKinds(names)), program }
-}
-
-function systemIn(text: string): System | undefined {
-  const data = plain.exec(text)?.[1]
-  try {
-    return data === undefined ? undefined : (JSON.parse(data) as System)
-  } catch {
-    // A program in a results folder may have been edited.
-    return undefined
-  }
 }

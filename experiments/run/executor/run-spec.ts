@@ -7,6 +7,7 @@ import { usesOwnPolicy } from '../../../models/framework/model/policy/policy.ts'
 import { EndedEarly, type RunObserver, type RunOfStudy, toEnd } from '../../../models/framework/model/simulate.ts'
 import { simulateWithChecks } from '../../../models/framework/model/checking-run.ts'
 import { showTo } from '../../../models/framework/model/spectator.ts'
+import { withoutHidden } from '../../../runtime/box/hidden-values.ts'
 import { type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { endingEarly } from './early-end.ts'
 import { notingUnseeded } from './unseeded.ts'
@@ -44,7 +45,10 @@ export function* runInStretches(
       const { events, stop, fingerprint } = value
       if (backlog !== undefined)
         return { ...withoutFiles(spec), responses: {}, events, stop, fingerprint, remarks: [backlog], isCutShort: true }
-      const all = [...(value.remarks ?? []), ...unseeded.values()]
+      const all = [...(value.remarks ?? []), ...unseeded.values()].map((remark) => ({
+        ...remark,
+        text: withoutHidden(remark.text, spec.parameters),
+      }))
       return {
         ...withoutFiles(spec),
         ...value,
@@ -96,6 +100,6 @@ export function runOf(spec: RunSpec, eventList?: EventListKind): RunOfStudy {
  */
 export function failedRun(spec: RunSpec, error: string | EndedEarly): RunRecord {
   const failed = { ...withoutFiles(spec), responses: {}, events: 0, stop: 'error', fingerprint: '' } as const
-  if (typeof error === 'string') return { ...failed, error }
-  return { ...failed, error: error.message, ...(error.soFar && { soFar: error.soFar }) }
+  if (typeof error === 'string') return { ...failed, error: withoutHidden(error, spec.parameters) }
+  return { ...failed, error: withoutHidden(error.message, spec.parameters), ...(error.soFar && { soFar: error.soFar }) }
 }

@@ -11,11 +11,17 @@ interface Said {
 
 /**
  * Hands a script to Slurm.
+ * @param variables are added to the environment of the job
  * @returns the number of the job, with the cluster behind a semicolon where that is another than the local one
  * @throws when Slurm is not there or does not take it
  */
-export async function sbatch(script: string, words: readonly string[]): Promise<string> {
-  const { code, out, err } = await call('sbatch', ['--parsable', ...words], script)
+export async function sbatch(
+  script: string,
+  words: readonly string[],
+  variables: NodeJS.ProcessEnv = {},
+): Promise<string> {
+  const env = { ...environment(), ...variables }
+  const { code, out, err } = await call('sbatch', ['--parsable', ...words], script, { env })
   if (code !== 0) throw new Error(`Slurm refused the job: ${err.trim() || `sbatch ended with code ${code}`}.`)
   return out.trim()
 }
@@ -64,10 +70,10 @@ function call(
   command: string,
   words: readonly string[],
   input = '',
-  limits: { timeout?: number; signal?: AbortSignal | undefined } = {},
+  options: { env?: NodeJS.ProcessEnv; timeout?: number; signal?: AbortSignal | undefined } = {},
 ): Promise<Said> {
   return new Promise((resolve, reject) => {
-    const child = execFile(command, words, { timeout: 60_000, env: environment(), ...limits }, (error, out, err) => {
+    const child = execFile(command, words, { timeout: 60_000, env: environment(), ...options }, (error, out, err) => {
       if ((error as NodeJS.ErrnoException | null)?.code === 'ENOENT')
         reject(
           new Error(

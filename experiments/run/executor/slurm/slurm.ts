@@ -106,8 +106,8 @@ async function* jobArray(
     const code = Object.fromEntries(specs.map((spec) => [spec.model, runCode(spec).hash]))
     const order = join(folder, `order.${Date.now().toString(36)}.json`)
     for (const old of orders()) rmSync(join(folder, old), { force: true })
-    writeOrder(order, { specs, code, version: packageVersion(), limits: { time, memory } })
-    job = await sbatch(script(order, count), [
+    const variables = writeOrder(order, { specs, code, version: packageVersion(), limits: { time, memory } })
+    const words = [
       `--job-name=meanwhile`,
       `--array=1-${count}`,
       `--cpus-per-task=${jobs}`,
@@ -116,7 +116,8 @@ async function* jobArray(
       `--output=${join(folder, 'log', '%A_%a.out')}`,
       `--chdir=${process.cwd()}`,
       ...more,
-    ])
+    ]
+    job = await sbatch(script(order, count), words, variables)
     writeWholeFile(join(folder, 'job'), `${job}\n`)
     options.notice?.(`Slurm job ${job}: ${specs.length} runs in ${count} tasks.`)
   }

@@ -6,6 +6,8 @@ import type { RunRecord } from '../../../../analysis/record.ts'
 import { decodeRecord, JournalFile, uniqueName } from '../../store/journal-file.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
 import type { Limits } from '../executor.ts'
+import { allFiles } from '../../../../models/framework/parameters/data/input-texts.ts'
+import { asEnvironment, hiddenIn, isHidden, takeFromEnvironment } from '../../../../runtime/box/hidden-values.ts'
 import { decodeSpecs, encodeSpecs } from '../specs-text.ts'
 
 /** What the tasks of a job array are given, and how their results come back: files in a folder that all nodes see. */
@@ -19,14 +21,19 @@ export interface TaskOrder {
 
 const resultName = /^results\..+\.ndjson$/
 
-export function writeOrder(file: string, order: TaskOrder): void {
-  writeWholeFile(file, `${toJson({ ...order, specs: encodeSpecs(order.specs) }, 0)}\n`)
+/** @returns the environment that the tasks need: the file is among the results, so it has no value under `env` */
+export function writeOrder(file: string, order: TaskOrder): Record<string, string> {
+  const all = allFiles(order.specs.map((spec) => spec.files))
+  const files = Object.fromEntries(Object.entries(all).filter(([value]) => !isHidden(value)))
+  writeWholeFile(file, `${toJson({ ...order, specs: encodeSpecs(order.specs, files) }, 0)}\n`)
+  return asEnvironment(Object.keys(all).filter(isHidden))
 }
 
 /** @throws when there is no such file, or it is something else */
 export function readOrder(file: string): TaskOrder {
   const order = fromJson(readFileSync(file, 'utf8')) as Omit<TaskOrder, 'specs'> & { readonly specs: string }
   if (typeof order?.specs !== 'string') throw new Error(`${file} is not a list of runs written by a sweep.`)
+  for (const hidden of hiddenIn(order.specs)) takeFromEnvironment(hidden)
   return { ...order, specs: decodeSpecs(order.specs) }
 }
 
