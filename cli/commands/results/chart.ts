@@ -142,7 +142,7 @@ async function withPresentCharts(
   if (changed instanceof Error) return ofLastSweep(changed, `the charts of ${file} cannot be drawn`)
   if (changed.length > 0) note(`New or changed in ${file}: ${changed.join(', ')}.`)
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
-  const { buildId } = await import('../../../experiments/run/store/code-hash.ts')
+  const { buildId } = await import('../../../experiments/inputs/build-id.ts')
   if (scratch === undefined)
     await drawCharts(folder, { ids: changed, readQuantity: parseQuantity, build: buildId(), signal })
   return { ...resultsOf(scratch ?? folder), changed }
@@ -215,7 +215,7 @@ async function draw(given: string, ids: string[], options: ChartCommandOptions, 
     : withOtherChart(given, saved, other.chart, scratch!.path))
   const chosen = { ids: ids.length > 0 ? ids : undefined, theme, size, formats: format, out: out ?? saved.folder }
   const measured = options.measured && (await measuredPoints(results, options.measured, { pattern, unit }))
-  const { buildId } = await import('../../../experiments/run/store/code-hash.ts')
+  const { buildId } = await import('../../../experiments/inputs/build-id.ts')
   const drawn = await drawCharts(results, {
     ...chosen,
     measured,

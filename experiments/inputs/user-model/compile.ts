@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url'
 import type { BuildOptions, Message, Metafile, Plugin } from 'esbuild'
 import { withSourceExcerpt } from '../../../analysis/source-excerpt.ts'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
+import { noteInput } from '../../../analysis/write-guard.ts'
 import { keepSources, ownCopy } from '../../../models/framework/user-code/import-program.ts'
 import { silencedVariable } from '../../../models/framework/model/program.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
@@ -67,6 +68,7 @@ export async function compileModule(file: string, options: CompileOptions = {}):
   for (const input of files.filter((one) => !/[\\/]node_modules[\\/]/.test(`/${one}`))) {
     const path = resolve(dirname(file), input)
     options.read?.add(path)
+    noteInput(path)
     if (/\.[cm]?[jt]sx?$/.test(path) && existsSync(path)) sources[input] = readFileSync(path, 'utf8')
   }
   const program = mendUsing(text) + silencedLines(sources)

@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { Modules, syntaxHash } from '../../../models/framework/catalogue/modules.ts'
 import { ownCopy } from '../../../models/framework/user-code/import-program.ts'
@@ -6,7 +6,7 @@ import { textOfValue } from '../../../models/framework/parameters/data/input-tex
 import { systemEntry } from '../../../models/framework/parameters/programs.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
-import { compiledRoot, packageVersion } from '../../../models/framework/package-root.ts'
+import { compiledRoot } from '../../../models/framework/package-root.ts'
 
 /** The code that the outcome of a run depends on, in parts. */
 export interface RunCode {
@@ -98,14 +98,4 @@ export function runCodeHash(model: string, program?: string): string {
 export function codeOf(entries: readonly string[]): RunCode {
   const parts = (modules ??= new Modules(compiledRoot)).closure(entries)
   return { hash: shortHash(JSON.stringify(parts), 16), parts: Object.fromEntries(parts) }
-}
-
-/**
- * Identifies all the running code, and changes with each build or installation. Undefined unless the bundle runs: only that is
- * always written as a whole.
- */
-export function buildId(): string | undefined {
-  const listed = statSync(join(compiledRoot, 'modules.json'), { throwIfNoEntry: false })
-  if (listed === undefined || import.meta.url.endsWith('.ts')) return undefined
-  return [packageVersion(), compiledRoot, listed.ino, listed.ctimeMs, process.version, process.arch].join(' ')
 }
