@@ -1,4 +1,7 @@
 #!/usr/bin/env node
-import { runCommand } from './run-command.ts'
+import { useCompileCache } from '../experiments/run/executor/compile-cache.ts'
 
+// The cache applies only to what is imported after this call.
+useCompileCache()
+const { runCommand } = await import('./run-command.ts')
 await runCommand()

@@ -1,6 +1,5 @@
 import { setFlagsFromString } from 'node:v8'
 import { CommanderError } from 'commander'
-import { useCompileCache } from '../experiments/run/executor/compile-cache.ts'
 import { buildRoot, compiledRoot } from '../models/framework/package-root.ts'
 import { makeProgram } from './program.ts'
 import { importBuilt, rebuildWhenStale } from './rebuild.ts'
@@ -52,7 +51,6 @@ function optimiseLater(): void {
 /** Runs the command that this process was started with, and sets its exit code. */
 export async function runCommand(): Promise<void> {
   watchProcess()
-  useCompileCache()
   optimiseLater()
   try {
     findCurrentFolder()

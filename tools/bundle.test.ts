@@ -25,7 +25,8 @@ system:
 
 it.each([
   ['--help', 10, /engine|studies/],
-  ['run system.yaml --until-event 1', 50, /results|vega|acorn/],
+  ['run queueing/mmc --horizon 600', 36, /studies|systems|vega|acorn/],
+  ['run system.yaml --until-event 1', 40, /results|vega|acorn/],
   ['describe system.yaml', 70, /vega|acorn/],
 ])('loads few files, and no large one that it does not need: %s', (command, most, needless) => {
   using folder = scratchFolder('loaded')

@@ -7,6 +7,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { builtinModules } from 'node:module'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { transform } from 'esbuild'
 import { build, type ChunkingContext, type ModuleInfo, type OutputChunk } from 'rolldown'
 import { esmExternalRequirePlugin } from 'rolldown/plugins'
@@ -40,6 +41,9 @@ const programs = [
   'bench/speed/{calls,parts,llm-server,quorum,services,tiers/main,overlay-scale/measure-run}.js',
 ]
 
+/** These differ between Node and browsers: see `imports` in package.json. For Node, each becomes one file in place of many. */
+const csvLibraries = ['csv-parse', 'csv-stringify']
+
 /** What browsers import. No chunk of theirs may hold a module that needs Node. */
 const forBrowsers = [
   'analysis/index.js',
@@ -62,6 +66,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
   models: ['models/framework/model/definition.js', 'models/framework/model/simulate.js'],
   workers: ['experiments/run/executor/execute-run.js'],
   runs: ['experiments/study/files/named-model.js', 'cli/commands/run/remarks.js', 'cli/commands/run/watched-run.js'],
+  results: ['experiments/run/sweep/run-study.js', 'cli/commands/run/run-output.js'],
   systems: [
     'models/framework/systems/system.js',
     'models/parts/station/part.js',
@@ -74,7 +79,6 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'experiments/study/doubts.js',
     'experiments/study/metrics/derived-metrics.js',
   ],
-  results: ['experiments/run/sweep/run-study.js', 'cli/commands/run/run-output.js'],
 }
 
 /** The name of the chunk of each module that is in a group. */
@@ -120,7 +124,10 @@ export async function bundle(): Promise<string[]> {
   let names: Map<string, string> | undefined
   const { output } = await build({
     cwd: packageRoot,
-    input: Object.fromEntries(entries().map((path) => [path.slice(0, -'.js'.length), join(buildRoot, path)])),
+    input: Object.fromEntries([
+      ...entries().map((path) => [path.slice(0, -'.js'.length), join(buildRoot, path)]),
+      ...csvLibraries.map((name) => [`libraries/${name}`, fileURLToPath(import.meta.resolve(`${name}/sync`))]),
+    ]),
     platform: 'neutral',
     external: [/^#csv-/, ...external.map((name) => new RegExp(`^${name}(/|$)`))],
     checks: { ineffectiveDynamicImport: false, pluginTimings: false },
@@ -134,6 +141,7 @@ export async function bundle(): Promise<string[]> {
     preserveEntrySignatures: 'allow-extension',
     output: {
       dir: distRoot,
+      paths: Object.fromEntries(csvLibraries.map((name) => [`#${name}`, `#bundled/${name}`])),
       chunkFileNames: ({ moduleIds, facadeModuleId }) =>
         `${[...moduleIds, facadeModuleId ?? ''].some(isOfBench) ? 'bench' : 'chunks'}/[name]-[hash].js`,
       comments: false,
@@ -148,7 +156,9 @@ export async function bundle(): Promise<string[]> {
   })
   for (const chunk of output)
     if (chunk.type === 'chunk' && isOfLibraries(chunk)) {
-      const { code } = await transform(chunk.code, { minify: true, keepNames: true, format: 'esm', target: 'node20' })
+      // Keeping names costs a call for each closure that is made, so a chunk of libraries alone does without.
+      const keepNames = chunk.moduleIds.some((id) => id.startsWith(buildRoot))
+      const { code } = await transform(chunk.code, { minify: true, keepNames, format: 'esm', target: 'node20' })
       writeFileSync(join(distRoot, chunk.fileName), code)
     }
   return output.flatMap((chunk) =>

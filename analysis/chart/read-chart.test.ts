@@ -3,7 +3,7 @@ import type { ChartSpec, RunRecord, TheoryValue } from '../record.ts'
 import { sampleRuns, sampleStudy } from '../testing/sample-study.ts'
 import { summarise } from '../summary.ts'
 import { chartCaption, figureCaption } from './caption.ts'
-import { chartProblem } from './check-chart.ts'
+import { chartProblem } from './chart-problem.ts'
 import { readChart } from './read-chart.ts'
 import { areAtMeans } from './units.ts'
 

@@ -21,7 +21,8 @@ import {
   segmented,
 } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
-import { chartMetrics, chartProblem, chartSource, yNames } from './check-chart.ts'
+import { chartProblem } from './chart-problem.ts'
+import { chartMetrics, chartSource, yNames } from './check-chart.ts'
 import { missingGlyphs } from './font.ts'
 import { MeasuredMarks, placeMeasurements, type Simulated } from './measured.ts'
 import { readDistribution } from './read-distribution.ts'

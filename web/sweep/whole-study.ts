@@ -1,7 +1,7 @@
 // The user's study as a whole: with all its variants, and with a chart if it has none.
 
 import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
-import { chartProblem } from '../../analysis/chart/check-chart.ts'
+import { chartProblem } from '../../analysis/chart/chart-problem.ts'
 import type { PlainValue, StudyDescription } from '../../analysis/record.ts'
 import { levelOf } from '../../analysis/variants.ts'
 import { defaultCharts } from '../../experiments/study/schema/defaults.ts'

@@ -5,7 +5,7 @@ import { isChanging, mostClients } from '../../../models/framework/parameters/ar
 import { roundedQuantity } from '../../../models/framework/values/quantity.ts'
 import { resolvedPoint } from '../../../models/framework/model/resolve.ts'
 import type { SingleRunStudy } from '../../study/run-settings/single-run.ts'
-import { faultEpisodes } from '../../study/doubts.ts'
+import { faultEpisodes } from '../../study/episodes.ts'
 import type { Study } from '../../study/study.ts'
 import { pathOf } from './idle-rules.ts'
 import type { LintRule } from './rule.ts'

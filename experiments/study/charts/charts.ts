@@ -5,14 +5,13 @@
  * The charts are drawn in `analysis/chart/`.
  * @module
  */
+import { chartProblem, frontierProblem } from '../../../analysis/chart/chart-problem.ts'
 import {
   byFactors,
   chartColumns,
   chartMetrics,
-  chartProblem,
   chartSource,
   type ColumnKind,
-  frontierProblem,
   yNames,
 } from '../../../analysis/chart/check-chart.ts'
 import type { ChartSpec, StudyDescription } from '../../../analysis/record.ts'

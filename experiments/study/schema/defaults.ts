@@ -1,4 +1,4 @@
-import { chartProblem } from '../../../analysis/chart/check-chart.ts'
+import { chartProblem } from '../../../analysis/chart/chart-problem.ts'
 import type { ChartSpec, StudyDescription } from '../../../analysis/record.ts'
 import { hasInlineCode } from '../system/code-box.ts'
 import { changedSource, isMap } from '../text/place.ts'

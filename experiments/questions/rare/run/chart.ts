@@ -1,4 +1,4 @@
-import { chartProblem } from '../../../../analysis/chart/check-chart.ts'
+import { chartProblem } from '../../../../analysis/chart/chart-problem.ts'
 import { readChart } from '../../../../analysis/chart/read-chart.ts'
 import { renderSvg } from '../../../../analysis/chart/render.ts'
 import type { ChartSpec, StudyDescription } from '../../../../analysis/record.ts'
