@@ -93,9 +93,14 @@ function chunkNames(graph: ChunkingContext): Map<string, string> {
   }
   const inBrowsers = closure(forBrowsers, (module) => [...module.importedIds, ...module.dynamicallyImportedIds])
   const names = new Map<string, string>()
+  const imported = (paths: readonly string[]): Set<string> => closure(paths, (module) => module.importedIds)
+  // A command may need the results without a study, or the other way round. What both import is a chunk of its own.
+  const ofStudies = imported([...groups['systems']!, ...groups['studies']!])
   for (const [group, paths] of Object.entries(groups))
-    for (const id of closure(paths, (module) => module.importedIds))
-      if (!names.has(id)) names.set(id, inBrowsers.has(id) ? group : `${group}-node`)
+    for (const id of imported(paths)) {
+      const name = group === 'results' && ofStudies.has(id) ? 'shared' : group
+      if (!names.has(id)) names.set(id, inBrowsers.has(id) ? name : `${name}-node`)
+    }
   return names
 }
 

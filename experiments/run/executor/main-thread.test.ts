@@ -44,7 +44,7 @@ async function execute(specs: readonly RunSpec[], usesMainThread: boolean): Prom
 it.each([
   ['queueing/mmc', '5000s'],
   ['p2p/chord', undefined],
-  ['systems/slow-dependency', '40s'],
+  ['systems/slow-dependency', '70s'],
 ])('starts no worker for %s, and gives the records of a worker', async (model, horizon) => {
   const [first, second] = planOf(await singleRun(model, { parameters: {}, horizon })).specs
   const specs = [{ ...first!, followsRequests: model.startsWith('systems/') }, second!] as RunSpec[]
