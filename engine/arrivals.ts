@@ -7,7 +7,7 @@ import type { RandomStream } from './random/stream.ts'
 import { Schedule } from './resource/schedule.ts'
 import type { Simulation } from './simulation.ts'
 import { Alarm } from './time/alarm.ts'
-import type { Arrival, EventHandle } from './time/event-list.ts'
+import type { EventHandle } from './time/event-list.ts'
 import { Order } from './time/order.ts'
 import type { Scheduler } from './time/scheduler.ts'
 
@@ -95,7 +95,7 @@ export function arrivals(sim: Simulation, options: ArrivalsOptions, onArrival: (
 }
 
 /** What the events of a source are for: one object and one alarm for all of them. */
-class Source implements Arrival, ArrivalSource {
+class Source implements ArrivalSource {
   count = 0
   private readonly scheduler: Scheduler
   private readonly onArrival: (index: number) => void
@@ -138,15 +138,12 @@ class Source implements Arrival, ArrivalSource {
     this.moved = moved
     this.nextFirst = nextFirst
     this.limit = 'rate' in options && options.rate === 0 ? 0 : limit
-    this.alarm = new Alarm(scheduler, this, Order.normal)
+    // The run loop calls a function faster than a method. Traces show its name.
+    const arrive = Object.defineProperty(this.arrive.bind(this), 'name', { value: onArrival.name || 'arrival' })
+    this.alarm = new Alarm(scheduler, arrive, Order.normal)
     if (this.limit === 0) this.stop()
     else if ('times' in options || options.from === undefined) this.plan()
     else this.opening = scheduler.events.handle(scheduler.insertAt(options.from, () => this.plan(), Order.before))
-  }
-
-  /** What traces call its events. */
-  get name(): string {
-    return this.onArrival.name || 'arrival'
   }
 
   get pace(): number {
@@ -157,13 +154,13 @@ class Source implements Arrival, ArrivalSource {
     const { presentPace: before, alarm } = this
     requireNumber(pace > 0 && pace < Infinity, 'arrivals', 'pace', pace, 'a finite number > 0')
     this.presentPace = pace
-    if (!alarm.isSet || pace === before) return
+    if (pace === before || !alarm.cancel()) return
     const time = this.moved(alarm.time, before, pace)
     if (time < Infinity) alarm.at(time)
     else this.stop()
   }
 
-  arrive(): void {
+  private arrive(): void {
     const index = this.count++
     if (this.nextFirst) this.plan()
     this.onArrival(index)

@@ -19,9 +19,9 @@ describe.each(['ladder', 'heap'] as const)('an alarm on the %s list', (eventList
     const { sim, alarm, rang } = setUp()
     alarm.after(1)
     alarm.at(3)
-    expect([alarm.isSet, sim.pending, sim.nextEventTime]).toEqual([true, 1, 3])
+    expect([sim.pending, sim.nextEventTime]).toEqual([1, 3])
     expect(sim.run()).toBe('empty')
-    expect([rang, alarm.isSet, sim.executed]).toEqual([[3], false, 1])
+    expect([rang, alarm.cancel(), sim.executed]).toEqual([[3], false, 1])
   })
 
   it('can be cancelled once', () => {

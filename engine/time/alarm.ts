@@ -1,5 +1,11 @@
-import type { Action, AlarmEntry, Arrival, KeepingEventList, LineEnd } from './event-list.ts'
-import { LINKED, perform, refuseAction, UNSET } from './event-list.ts'
+import {
+  type Action,
+  type AlarmEntry,
+  type EventHandle,
+  type KeepingEventList,
+  type LineEnd,
+  refuseAction,
+} from './event-list.ts'
 import { later } from './later.ts'
 import type { Order } from './order.ts'
 import type { Scheduler } from './scheduler.ts'
@@ -15,11 +21,11 @@ import type { Scheduler } from './scheduler.ts'
  * for (const time of [0, 3, 4]) sim.scheduleAt(time, () => idle.after(5))
  * sim.run() // idle at 9 s
  */
-export class Alarm implements AlarmEntry, Arrival {
+export class Alarm implements AlarmEntry {
   /** @internal */
   time = NaN
   /** @internal */
-  slot = UNSET
+  isLinked = false
   /** @internal */
   insertion = 0
   /** @internal */
@@ -34,6 +40,9 @@ export class Alarm implements AlarmEntry, Arrival {
   readonly order: Order
   /** @internal */
   readonly action: Action
+  /** Whether its last event was an ordinary one, and the handle of that. */
+  private isOrdinary = false
+  private handle: EventHandle = NaN
   private readonly scheduler: Scheduler
   private readonly events: KeepingEventList
 
@@ -47,11 +56,6 @@ export class Alarm implements AlarmEntry, Arrival {
     this.events = scheduler.events
   }
 
-  /** Whether its event is pending. It is false while the action runs, until that sets the alarm again. */
-  get isSet(): boolean {
-    return this.slot !== UNSET
-  }
-
   /**
    * Sets the alarm to `delay` seconds from now. If it is already set, that event is cancelled.
    * @param delay seconds, >= 0 and finite
@@ -59,7 +63,7 @@ export class Alarm implements AlarmEntry, Arrival {
    */
   after(delay: number): void {
     if (!(delay >= 0 && Number.isFinite(delay))) this.scheduler.checkDelay(delay)
-    if (this.slot !== UNSET) this.cancel()
+    this.cancel()
     this.time = later(this.events.now, delay)
     this.set()
   }
@@ -71,36 +75,24 @@ export class Alarm implements AlarmEntry, Arrival {
    */
   at(time: number): void {
     if (!(time >= this.events.now && Number.isFinite(time))) this.scheduler.checkTime(time)
-    if (this.slot !== UNSET) this.cancel()
+    this.cancel()
     this.time = time
     this.set()
   }
 
   /** Cancels its event; false if the alarm is not set. */
   cancel(): boolean {
-    const { slot } = this
-    if (slot === UNSET) return false
-    if (slot === LINKED) this.events.cancelAlarm(this)
-    else this.events.cancelSlot(slot)
-    this.slot = UNSET
+    if (!this.isLinked) return this.isOrdinary && this.time >= this.events.now && this.events.cancel(this.handle)
+    this.events.cancelAlarm(this)
     return true
-  }
-
-  /** @internal What traces call its events. */
-  get name(): unknown {
-    return (this.action as { name?: unknown }).name
-  }
-
-  /** @internal Its event, if it has waited in a slot. */
-  arrive(): void {
-    this.slot = UNSET
-    perform(this.action)
   }
 
   private set(): void {
     const { events } = this
     this.scheduler.tells()
-    this.slot = events.linkAlarm(this) ? LINKED : events.insert(this.time, this.order, this)
+    this.isLinked = events.linkAlarm(this)
+    this.isOrdinary = !this.isLinked
+    if (this.isOrdinary) this.handle = events.handle(events.insert(this.time, this.order, this.action))
   }
 }
 

@@ -66,19 +66,14 @@ export interface FutureEventList {
   advance(time: number): void
 }
 
-/** In `AlarmEntry.slot`: the alarm is not set. */
-export const UNSET = -1
-/** In `AlarmEntry.slot`: the alarm is set, and the event list links it directly, without a slot. */
-export const LINKED = -2
-
 /** An alarm as the event list sees it. */
 export interface AlarmEntry {
   /** When it is due or was due last, seconds. */
   readonly time: number
   readonly order: Order
   readonly action: Action
-  /** Its slot if it waits as an ordinary event; otherwise `LINKED` or `UNSET`. */
-  slot: number
+  /** Whether it is pending as its own entry. */
+  isLinked: boolean
   /** Its insertion number, while it is linked. */
   insertion: number
   /** The next of the near alarms. */

@@ -94,42 +94,46 @@ export class LadderList extends NearAlarms implements KeepingEventList {
   run(bounds: RunBounds): boolean {
     const { limit, hash } = bounds
     while (this.taken < bounds.last) {
+      const { firstAlarm: alarm, actions, link } = this
       let action: Action | undefined
-      let tag = 0
       if (this.ring.occupied === 0) {
-        if (this.head === this.tail && this.takesAny === 0) this.refill()
-        const { head, firstAlarm: alarm, actions } = this
-        const time = head < this.tail ? this.times[head]! : Infinity
-        if (alarm !== undefined && alarm.time <= time) {
-          if (alarm.time < time && alarm.time <= limit) {
-            this.takeAlarm(alarm)
-            tag = alarm.insertion | 0
-            action = alarm.action
-          }
-        } else if (head < this.tail && time <= limit) {
+        if (this.head < this.tail || (this.takesAny === 0 && this.refill())) {
+          const { head } = this
+          const time = this.times[head]!
           const slot = this.slots[head]!
-          action = actions[slot >> 1]
-          if (action !== undefined) {
-            const { link } = this
+          if (
+            time <= limit &&
+            (alarm === undefined || time < alarm.time) &&
+            (action = actions[slot >> 1]) !== undefined
+          ) {
             this.head = head + 1
             this.now = time
             this.taken++
             this.takenSlot = slot
-            tag = this.stamp[slot | 1]! | 0
             if (link[slot | 1] !== KEPT) {
               actions[slot >> 1] = undefined
               link[slot] = this.firstFree
               this.firstFree = slot
             }
+            if (hash !== undefined) hash.add(time, this.stamp[slot | 1]! | 0)
           }
+        }
+        if (
+          action === undefined &&
+          alarm !== undefined &&
+          alarm.time <= limit &&
+          (this.head === this.tail || alarm.time < this.times[this.head]!)
+        ) {
+          this.takeAlarm(alarm)
+          action = alarm.action
+          if (hash !== undefined) hash.add(this.now, alarm.insertion | 0)
         }
       }
       if (action === undefined) {
         action = this.take(bounds.limit)
         if (action === undefined) return false
-        tag = this.key | 0
+        if (hash !== undefined) hash.add(this.now, this.key | 0)
       }
-      if (hash !== undefined) hash.add(this.now, tag)
       perform(action)
     }
     return true

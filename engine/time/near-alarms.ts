@@ -1,4 +1,4 @@
-import { type AlarmEntry, type LineEnd, UNSET } from './event-list.ts'
+import type { AlarmEntry, LineEnd } from './event-list.ts'
 import { Ladder } from './ladder.ts'
 
 /** With this many pending events, not counting those that wait in a line, a further alarm takes a slot like any event. */
@@ -29,6 +29,7 @@ export abstract class NearAlarms extends Ladder {
 
   /** See `KeepingEventList`. */
   cancelAlarm(alarm: AlarmEntry): void {
+    alarm.isLinked = false
     this.cancelled++
     if (alarm.ahead === undefined) this.removeNear(alarm)
     if (alarm.line !== undefined) this.leaveLine(alarm, alarm.line)
@@ -38,7 +39,7 @@ export abstract class NearAlarms extends Ladder {
   protected takeAlarm(alarm: AlarmEntry): void {
     this.firstAlarm = alarm.next
     alarm.next = undefined
-    alarm.slot = UNSET
+    alarm.isLinked = false
     this.now = alarm.time
     this.taken++
     this.takenSlot = -1

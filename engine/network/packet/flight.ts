@@ -1,6 +1,6 @@
 import type { Simulation } from '../../simulation.ts'
-import type { Alarm } from '../../time/alarm.ts'
 import type { Arrival } from '../../time/event-list.ts'
+import { Order } from '../../time/order.ts'
 import type { Scheduler } from '../../time/scheduler.ts'
 import { LinkRecord } from './link-record.ts'
 import type { Packet } from './packet.ts'
@@ -15,13 +15,13 @@ export abstract class Flight extends LinkRecord implements Arrival {
   readonly scheduler: Scheduler
   private first: Packet | undefined = undefined
   private last: Packet | undefined = undefined
-  /** The arrival of the first packet. */
-  private readonly alarm: Alarm
+  /** The event-list slot for the arrival of the first packet; reused for each arrival. */
+  private slot: number
 
   constructor(sim: Simulation, name: string) {
     super(sim, name)
     this.scheduler = sim.scheduler
-    this.alarm = sim.alarm(this)
+    this.slot = sim.scheduler.events.keepSlot(this)
   }
 
   /** @internal The packet is at the far end. */
@@ -34,7 +34,7 @@ export abstract class Flight extends LinkRecord implements Arrival {
     this.first = following
     if (following !== undefined) {
       packet.following = undefined
-      this.alarm.at(following.tail)
+      this.scheduler.events.insertKept(following.tail, Order.normal, this.slot)
     }
     this.receive(packet)
   }
@@ -45,7 +45,7 @@ export abstract class Flight extends LinkRecord implements Arrival {
     packet.tail = arrival
     if (this.first === undefined) {
       this.first = packet
-      this.alarm.at(arrival)
+      this.scheduler.events.insertKept(arrival, Order.normal, this.slot)
     } else {
       const last = this.last!
       last.following = packet
@@ -63,7 +63,7 @@ export abstract class Flight extends LinkRecord implements Arrival {
     let packet = gone === undefined ? this.first : gone.following
     if (gone !== undefined) gone.following = undefined
     else if (this.first !== undefined) {
-      this.alarm.cancel()
+      this.slot = this.scheduler.events.cancelKept(this.slot)
       this.first = undefined
     }
     this.last = gone
