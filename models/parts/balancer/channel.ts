@@ -40,9 +40,9 @@ function routeTo(service: Service): Relay[] {
   return route
 }
 
-/** Whether a station takes part in policies with two sides already, as it does with an admission policy. */
-export const mayAnswer = (service: Service): boolean =>
-  (routeTo(service).at(-1) as { readonly responder?: Responder }).responder !== undefined
+/** Whether a station has an admission policy, which is shown the caller of each job. */
+export const isAdmitting = (service: Service): boolean =>
+  (routeTo(service).at(-1) as { readonly responder?: { readonly admitter: unknown } }).responder?.admitter !== undefined
 
 /** A balancer as the admission policy of a server sees it. A getter in an object literal would give each a shape of its own. */
 class CallerView implements Caller {

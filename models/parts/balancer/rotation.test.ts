@@ -1,7 +1,10 @@
+import { runInNewContext } from 'node:vm'
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import type { Tried } from '../../framework/systems/calls/job.ts'
 import { answer } from '../../framework/systems/calls/service.ts'
+import type { BalancedServer, BalancingPolicy } from '../../framework/policies/balancing.ts'
+import { balancing, definePolicy } from '../../framework/policies/index.ts'
 import { Balancer, copies, Job, Station } from '../index.ts'
 import { ownParameters } from './parameters.ts'
 
@@ -24,6 +27,61 @@ function before(count: number, options: object) {
 const shareOf = (name: string, picks: string): number => (picks.split(name).length - 1) / picks.length
 const tried = (avoids: Tried['avoids']): Tried => ({ avoids, balancer: undefined, services: [] })
 const policies = ownParameters.policy.choices
+
+describe('balancers before the same copies', () => {
+  function twoBefore(options: object) {
+    const sim = new Simulation({ seed: '1' })
+    const calls = copies('web', 2, (name) => new Station(sim, { name, servers: 1, work: 'deterministic(1s)' }))
+    const [one, other] = ['one', 'other'].map((name) => new Balancer(sim, { name, ...options, calls }))
+    return { sim, calls, one: one!, other: other! }
+  }
+  const usedBy = (balancer: Balancer): string[] =>
+    [...new Set(Array.from({ length: 50 }, () => balancer.pick(new Job(0, 0)).name))].sort()
+
+  it('each have their own health checks, and all follow the copies that join and leave', () => {
+    const { calls, one, other } = twoBefore({ policy: 'random' })
+    one.avoid(calls.members[0]!, true)
+    calls.remove()
+    calls.add()
+    expect([usedBy(one), usedBy(other)]).toEqual([['web.3'], ['web.1', 'web.3']])
+  })
+
+  it('each count their own calls', () => {
+    const inside: number[] = []
+    const policy = ([first]: BalancedServer[]): BalancedServer => (inside.push(first!.inside), first!)
+    const { sim, one, other } = twoBefore({ policy, load: 'own-calls' })
+    for (const balancer of [one, one, other]) sim.begin(balancer.call(new Job(0, 0)), undefined)
+    expect(inside).toEqual([0, 1, 0])
+  })
+
+  it("each show a user's policy objects of their own", () => {
+    const shown = new Set<BalancedServer>()
+    const { one, other } = twoBefore({ policy: ([first]: BalancedServer[]) => (shown.add(first!), first!) })
+    for (const balancer of [one, other, one, other]) balancer.pick(new Job(0, 0))
+    expect(shown.size).toBe(2)
+  })
+
+  // As text, so that no compiler changes their parameters.
+  it.each([
+    '(server, latency, failure, reply) => see(reply)',
+    '({ id }, latency, failure, reply) => see(reply)',
+    '(server, latency, failure = {}, reply) => see(reply)',
+    '(server, ...rest) => see(rest[2])',
+    '(server /* ) */, ...rest) => see(rest[2])',
+    'function (server) { see(arguments[3]) }',
+    '((...all) => see(all[3])).bind(undefined)',
+  ])('give the reply to ended: %s', (source) => {
+    const seen: unknown[] = []
+    const ended: BalancingPolicy['ended'] = runInNewContext(`(${source})`, {
+      see: (reply: unknown) => seen.push(reply),
+    })
+    const policy = definePolicy(balancing, { start: () => ({ choose: ([first]) => first!, ended: ended! }) })
+    const { sim, other } = twoBefore({ policy })
+    sim.begin(other.call(new Job(0, 0)), undefined)
+    sim.run()
+    expect(seen).toEqual([{ inside: 0, wait: 0, work: 1, note: undefined }])
+  })
+})
 
 describe('balancers with the same services', () => {
   /** For each of 2100 balancers, the services of its first seven jobs. */

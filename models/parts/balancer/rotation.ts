@@ -4,13 +4,19 @@ import type { Job, Tried } from '../../framework/systems/calls/job.ts'
 import { perCallerParts, ringStreams } from '../../framework/systems/calls/ring-streams.ts'
 import { poolOf, sharedBy } from '../../framework/systems/calls/seen.ts'
 import type { Service } from '../../framework/systems/calls/service.ts'
+import { getOrInsert } from '../../framework/values/maps.ts'
 import { startPolicy } from '../../framework/model/policy/start.ts'
 import type { Ring } from '../../framework/policies/hash-ring.ts'
 import { balancing, reads } from '../../framework/policies/balancing.ts'
-import { Channel, mayAnswer, type Origin } from './channel.ts'
+import { Channel, isAdmitting, type Origin } from './channel.ts'
 import { followsCalls, type Settings } from './parameters.ts'
 import { replicaRing } from './replicas.ts'
 import { type Policy, Server, throughViews } from './server.ts'
+
+/** By a list of services: their servers. */
+type ServersOf = Map<readonly Service[], readonly Server[]>
+
+const showsWork = ({ policy }: Settings): boolean => typeof policy !== 'string' || reads(policy, 'work')
 
 const isPrimary = ({ isBackup }: Server): boolean => !isBackup
 
@@ -64,7 +70,8 @@ export class Rotation {
     const { dispatch, ended, probed, received } = this.policy
     this.origin = typeof p.policy !== 'string' && (dispatch ?? ended ?? probed ?? received) ? origin : undefined
     this.first = among.members.length
-    this.syncServers(among.members)
+    if (sim.executed === 0 && this.keepsNoState()) this.shareServers(among.members)
+    else this.syncServers(among.members)
     // The servers that are there from the start have no slow start.
     this.warming.clear()
   }
@@ -167,15 +174,39 @@ export class Rotation {
     this.onChange?.()
   }
 
+  /** Whether it will never change a `Server`: not by connections, ejections, weights or a channel. */
+  private keepsNoState(): boolean {
+    const { p, among } = this
+    const isUniform = p.weights.length === 1 && p.backups === 0 && p.slowStart === 0
+    const counts = p.load === 'own-calls' || Math.min(p.maxConnections, p.maxFails, p.deviations) < Infinity
+    return isUniform && !counts && !among.members.some((service) => this.needsChannel(service))
+  }
+
+  /** Before the run, balancers with the same services share their servers, so that a pair needs no object of its own. */
+  private shareServers(members: readonly Service[]): void {
+    const { p } = this
+    const kind = `servers of weight ${p.weights[0]}, ${showsWork(p) ? 'with' : 'without'} work`
+    const shared = sharedBy(this.sim, 'servers of balancers', () => new Map<string, ServersOf>())
+    this.members = members
+    this.all = getOrInsert(
+      getOrInsert(shared, kind, (): ServersOf => new Map()),
+      members,
+      () => {
+        this.syncServers(members)
+        return this.all
+      },
+    )
+    this.count = members.length
+  }
+
   private syncServers(members: readonly Service[]): void {
-    const { weights, backups, policy } = this.p
-    const showsWork = typeof policy !== 'string' || reads(policy, 'work')
+    const { weights, backups } = this.p
     const before = new Map(this.all.map((server) => [server.service, server]))
     this.members = members
     this.all = members.map((service, i) => {
-      const server = before.get(service) ?? new Server(service, this.count++, this.p, showsWork)
+      const server = before.get(service) ?? new Server(service, this.count++, this.p, showsWork(this.p))
       if (!before.delete(service)) this.warm(server)
-      if (this.origin !== undefined) server.channel ??= this.channelTo(server, this.origin)
+      if (this.needsChannel(service)) server.channel ??= this.channelTo(server, this.origin!)
       server.weight = server.fullWeight = weights[i % weights.length]!
       server.isBackup = i < this.first && i >= this.first - backups
       return server
@@ -186,10 +217,15 @@ export class Rotation {
     }
   }
 
-  /** Undefined if nothing but calls would pass: the policy reads no reply, and the server has no policy that could tell. */
-  private channelTo(server: Server, origin: Origin): Channel | undefined {
+  /** False if nothing but calls would pass: the policy reads no reply, and the server has no policy that could tell. */
+  private needsChannel(service: Service): boolean {
+    if (this.origin === undefined) return false
     const { dispatch, probed, received, readsReplies } = this.policy
-    if (!(dispatch ?? probed ?? received ?? readsReplies) && !mayAnswer(server.service)) return undefined
+    return (dispatch ?? probed ?? received) !== undefined || readsReplies === true || isAdmitting(service)
+  }
+
+  private channelTo(server: Server, origin: Origin): Channel {
+    const { dispatch, probed, received } = this.policy
     const channel = new Channel(this.sim, origin, server.service, {
       received: received && ((note) => received(server, note)),
       probed: probed && ((reply, latency) => probed(server, reply, latency)),

@@ -1,4 +1,5 @@
 import { portOf } from '../../framework/systems/calls/port.ts'
+import { argumentsSeenBy } from '../../framework/model/policy/start.ts'
 import type { Job } from '../../framework/systems/calls/job.ts'
 import { Occupied, type Service, type ShownWork } from '../../framework/systems/calls/service.ts'
 import { Path } from '../../framework/systems/calls/steps.ts'
@@ -8,7 +9,7 @@ import { ofBalancer } from '../../framework/policies/by-weight.ts'
 import type { Channel } from './channel.ts'
 import type { Settings } from './parameters.ts'
 
-/** A service as one balancer knows it. */
+/** A service as a balancer knows it. Balancers that keep no state in it may share it: see `Rotation`. */
 export class Server implements BalancedServer {
   readonly [ofBalancer] = true
   readonly name: string
@@ -26,8 +27,6 @@ export class Server implements BalancedServer {
   isBackup = false
   /** Whether the passive health check has taken it out of rotation. */
   isEjected = false
-  /** What a user's policy is shown of it, once it has been. */
-  view: ServerView | undefined = undefined
   /** Undefined unless the policy is a user's that hears from its servers. */
   channel: Channel | undefined = undefined
 
@@ -69,7 +68,7 @@ export interface Policy extends Pick<BalancingPolicy, 'ended' | 'probed' | 'rece
   choose(servers: readonly Server[], job: Job): Server
   changed?(inRotation: readonly Server[], all: readonly Server[]): void
   dispatch?(server: Server, job: Job, call: PendingCall): void
-  /** Whether `ended` is given replies. */
+  /** Whether `ended` can see the reply, its fourth argument. */
   readonly readsReplies?: boolean
 }
 
@@ -127,12 +126,11 @@ function ownGetter(name: string, enumerable: boolean): [string, PropertyDescript
 // A copy that keeps the prototype, as lodash makes it, must not inherit them.
 for (const name of names) Reflect.deleteProperty(ServerView.prototype, name)
 
-function viewOf(server: Server): ServerView {
-  if (server.view !== undefined) return server.view
+function makeView(server: Server): ServerView {
   const view = new ServerView(server)
   for (const [name, getter] of server.shownWork?.left === undefined ? hidingWork : getters)
     Object.defineProperty(view, name, getter)
-  return (server.view = view)
+  return view
 }
 
 /** A copy of what describes a job. Its work is drawn when it is first read, for the station to use. */
@@ -181,6 +179,8 @@ class JobView implements BalancedJob {
 export function throughViews({ choose, changed, dispatch, ended, probed, received }: BalancingPolicy): Policy {
   let known: readonly Server[] = []
   let views: ServerView[] = []
+  const byId: ServerView[] = []
+  const viewOf = (server: Server): ServerView => (byId[server.id] ??= makeView(server))
   return {
     choose(servers, job) {
       if (servers !== known) [known, views] = [servers, servers.map(viewOf)]
@@ -192,7 +192,7 @@ export function throughViews({ choose, changed, dispatch, ended, probed, receive
     ...(changed && { changed: (inRotation, all) => changed(inRotation.map(viewOf), all.map(viewOf)) }),
     ...(dispatch && { dispatch: (server, job, call) => dispatch(viewOf(server), new JobView(job), call) }),
     ...(ended && {
-      readsReplies: true,
+      readsReplies: argumentsSeenBy(ended) > 3,
       ended: (server, latency, failure, reply) =>
         ended(viewOf(server as Server), latency, failure && { ...failure }, reply),
     }),
