@@ -52,12 +52,21 @@ export async function runSweep(
   if ('variants' in study) {
     const { sweepVariants } = await import('../../../experiments/run/sweep/sweep-variants.ts')
     const begun = new Set<string>()
+    // A thread needs about a second to load and optimise a model, so the variants share theirs.
+    const hasLimits = study.variants.some((variant) => variant.study.description.limits !== undefined)
+    const canShare = given === undefined && (options.executor ?? 'threads') === 'threads' && !hasLimits
+    const threads = canShare ? await makeExecutor(options, out) : undefined
+    const executor = threads === undefined ? given : { ...threads, close: async (): Promise<void> => {} }
     const sweepOne: VariantOptions['sweepOne'] = (variant, where) => {
       const fresh = options.fresh === true && !begun.has(variant.name)
       begun.add(variant.name)
-      return runSweep(variant.study, where.out, { ...options, ...where, fresh }, given)
+      return runSweep(variant.study, where.out, { ...options, ...where, fresh }, executor)
     }
-    return await interruptible((signal) => sweepVariants(study, { ...options, out, command, sweepOne, signal }))
+    try {
+      return await interruptible((signal) => sweepVariants(study, { ...options, out, command, sweepOne, signal }))
+    } finally {
+      await threads?.close?.()
+    }
   }
   const { fresh, shard, reuse, sameCode, automatic } = options
   const chosen = {
