@@ -91,6 +91,8 @@ export async function studyBehind(
   { folder, manifest }: Pick<Results, 'folder' | 'manifest'>,
 ): Promise<string | undefined> {
   if (given !== folder) return given
+  // Reading the study of a pack would run its code.
+  if ((await import('../../../analysis/pack/consent.ts')).packOfResults(folder) !== undefined) return undefined
   const file = (await import('../study/own-folder.ts')).studyFileOf(folder, manifest)
   if (file === undefined || !existsSync(file)) return undefined
   const { findStudy } = await import('../../../experiments/study/files/bundled.ts')

@@ -1,5 +1,6 @@
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { declaredAdded } from '../../../models/framework/model/added.ts'
+import { hiddenAsIn, isHidden } from '../../../runtime/box/hidden-values.ts'
 import { pointId, runId } from '../../study/design/run-id.ts'
 import type { Study } from '../../study/study.ts'
 
@@ -10,7 +11,7 @@ export interface IdRule {
   readonly added?: StudyDescription['added']
   /** The added parameters that the model itself declares; a new results folder makes its ids with these. */
   readonly declared?: StudyDescription['added']
-  /** Whether the study has free factors. */
+  /** Whether the study has free factors, or hidden values. */
   readonly hasFree?: boolean
   /** See `moving`. */
   readonly moved?: (run: RunRecord) => RunRecord
@@ -20,7 +21,8 @@ type Planned = Pick<Study, 'description' | 'model' | 'points'>
 
 export function idRuleOf(study: Planned): IdRule {
   const { data, added, free } = study.description
-  return { data, added, declared: declaredAdded(study.model), hasFree: free !== undefined, moved: moving(study) }
+  const hasFree = free !== undefined || Object.values(study.points[0] ?? {}).some(isHidden)
+  return { data, added, declared: declaredAdded(study.model), hasFree, moved: moving(study) }
 }
 
 /**
@@ -40,7 +42,8 @@ function moving({ description: { data, added, free }, points }: Planned): (run: 
     own ??= new Set(points.map((point) => pointId(point, added)))
     if (run.real || own.has(run.point) || own.has(pointId(run.parameters, added))) return run
     bySimulated ??= new Map(points.map((point) => [simulated(point, free), point]))
-    const parameters = bySimulated.get(simulated(run.parameters, run.free))
+    // Earlier releases saved the values under `env` that are hidden now.
+    const parameters = bySimulated.get(simulated(hiddenAsIn(points[0] ?? {}, run.parameters), run.free))
     // Only its id tells whether it was made with the same data files.
     if (parameters === undefined || idOf(run) !== run.id) return run
     const { free: _, ...rest } = run

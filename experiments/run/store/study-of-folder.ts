@@ -8,6 +8,7 @@ import { runCode } from './code-hash.ts'
 import { withStoredIds } from './stored-ids.ts'
 import { pointsOf } from '../../study/design/plan.ts'
 import { contentsOf, filesOf, valueForm } from '../../../models/framework/parameters/data/input-texts.ts'
+import { hiddenAsIn } from '../../../runtime/box/hidden-values.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
@@ -159,8 +160,10 @@ function changedValues(asked: Study, folder: string, { fixed = {}, points: count
   const known = new Set(points.map(({ id }) => id))
   if (readSummary(join(folder, 'summary.csv')).every(({ point }) => known.has(point)))
     return known.size > count ? ['design points'] : []
-  const names = Object.keys(fixed).filter((name) => points.some(({ parameters }) => parameters[name] !== fixed[name]))
-  return names.length === 0 ? ['parameters'] : names
+  // Earlier releases saved the values under `env` that are hidden now, and so had other ids.
+  const saved = hiddenAsIn(study.points[0] ?? {}, fixed)
+  const names = Object.keys(saved).filter((name) => points.some(({ parameters }) => parameters[name] !== saved[name]))
+  return names.length === 0 && essence(saved) === essence(fixed) ? ['parameters'] : names
 }
 
 /** Values, names and levels; not the words that describe them. */

@@ -11,6 +11,7 @@ import { completedChart } from '../charts/automatic.ts'
 import { writtenLevels } from '../factors/written-levels.ts'
 import { changedSource, choices, isMap } from '../text/place.ts'
 import { StudyError } from '../text/study-error.ts'
+import { withoutEnv } from '../text/shared-text.ts'
 import { studyText } from '../text/study-text.ts'
 import type { StudySource } from '../text/text.ts'
 import { withFactors } from '../text/with-settings.ts'
@@ -73,7 +74,11 @@ export async function variedStudy(given: string, variation: Variation, read?: Fi
   const command = commandLine(['meanwhile', 'sweep', given, ...options]).replaceAll(/[\r\n]+/g, ' ')
   const place = base.folder === '.' ? 'the folder where that ran' : `the folder of ${basename(given)}`
   const header = `# The study of: ${command}\n# To change it, copy it into ${place}.\n`
-  const toSave = (content: Content): StudyToSave => ({ name, text: header + studyText(content), folder: base.folder })
+  const toSave = (content: Content): StudyToSave => ({
+    name,
+    text: header + withoutEnv(studyText(content)),
+    folder: base.folder,
+  })
   if (keepsCharts) return toSave(whole)
   const charts = chartsOf(study, metrics ?? drawnIn(whole, study) ?? variation.mainMetrics(study))
   return {
