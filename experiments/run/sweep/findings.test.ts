@@ -69,6 +69,11 @@ describe('closed forms between the design points', () => {
     expect(grid([byLoad], points)).toHaveLength(count)
   })
 
+  it('fill a wide interval beside many narrow ones', () => {
+    const narrow = Array.from({ length: 99 }, (_, i) => point((i + 1) / 1000, 1))
+    expect(grid([byLoad], [...narrow, point(0.9, 1)])).toHaveLength(11)
+  })
+
   it('are not computed for charts that draw no curve of theory', () => {
     const points = [point(0.2, 1), point(0.6, 1)]
     expect(

@@ -134,9 +134,13 @@ function* theoryGrid(model: Model, study: StudyDescription, points: readonly Des
     )
     const shown = points.filter((point) => charts.some((chart) => showsCurveOf(study, chart, point)))
     for (const line of linesOf(shown, factor)) {
-      const count = Math.min(segments.perInterval, Math.ceil(segments.perCurve / (line.length - 1)))
-      for (const [i, right] of count > 1 ? line.slice(1).entries() : []) {
-        const rows = rowsBetween({ ...model, theory }, study, [line[i]!, right], factor, count)
+      const widthOf = ([left, right]: Pair): number => levelOf(right, factor) - levelOf(left, factor)
+      const pairs = line.slice(1).map((right, i): Pair => [line[i]!, right])
+      for (const pair of pairs) {
+        // What part of the axis the interval takes: on a logarithmic one usually an equal part, else by its width.
+        const partsOfAxis = Math.min(pairs.length, widthOf([line[0]!, line.at(-1)!]) / widthOf(pair))
+        const count = Math.min(segments.perInterval, Math.round(segments.perCurve / partsOfAxis))
+        const rows = count > 1 ? rowsBetween({ ...model, theory }, study, pair, factor, count) : []
         yield rows.filter(({ metric }) => metrics.includes(metric))
       }
     }
