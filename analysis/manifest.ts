@@ -260,7 +260,7 @@ export function readManifest(resultsDir: string): Manifest {
     data = fromJson(text)
   } catch (cause) {
     const said = cause instanceof Error ? cause.message : String(cause)
-    throw new AnalysisError(`${path} is not valid JSON: ${said}. Run the study again to rewrite it.`, { cause })
+    throw new AnalysisError(`${path} is not valid JSON: ${said}. Delete the file and run the study again.`, { cause })
   }
   return checked(path, data)
 }
@@ -348,7 +348,7 @@ function check(path: string, place: string, values: Entries, rules: Rules): void
 
 function problem(path: string, place: string, value: unknown, expected: string): AnalysisError {
   const found = value === undefined ? `has no "${place}"` : `has "${place}": ${JSON.stringify(value)}`
-  return new AnalysisError(`${path} ${found}; expected ${expected}. Run the study again to rewrite it.`)
+  return new AnalysisError(`${path} ${found}; expected ${expected}. Delete the file and run the study again.`)
 }
 
 function isMap(value: unknown): value is Entries {

@@ -165,6 +165,10 @@ function isPartOfResults({ list: own, name }: ListedFile): boolean {
  */
 export function checkFolder(folder: string, names: readonly string[] = []): void {
   checkWritable(folder, resolve(folder))
+  refuseClashes(folder, names)
+}
+
+function refuseClashes(folder: string, names: readonly string[]): void {
   const own = listOf(folder)
   const clashes = [...new Set(names)].flatMap((name) => {
     const reason = obstacle(join(folder, name), { list: own, name })
@@ -182,7 +186,8 @@ export function checkFolder(folder: string, names: readonly string[] = []): void
 
 /** As `checkFolder`, with the names that all results keep for themselves. */
 export function checkResults(folder: string, names: readonly string[] = []): void {
-  checkFolder(folder, [...reservedNames, ...names])
+  checkWritable(`the results folder "${folder}"`, resolve(folder))
+  refuseClashes(folder, [...reservedNames, ...names])
 }
 
 /** Makes a folder keep the list of what is written into it from now on. */

@@ -214,7 +214,7 @@ describe('the command', () => {
   it('lists models and describes them', () => {
     expect(copy.run('list').out).toMatch(/^queueing\/mmc +- +M\/M\/c queue$/m)
     expect(copy.run('describe', 'queueing/mmc', '--all').out).toMatch(
-      /^servers +10 +an integer >= 1 and <= 10000000 \(unit servers\) +Number of identical servers, c\.$/m,
+      /^servers +10 +an integer >= 1 and <= +Number of identical servers, c\.\n +10000000 \(unit servers\)$/m,
     )
   })
 

@@ -142,7 +142,7 @@ function checkTwice(summary: readonly SummaryRow[]): void {
     if (seen.has(key)) {
       throw new AnalysisError(
         `summary.csv has two rows for ${metric} at point ${point}. Rows of two versions of the code must not be mixed; ` +
-          `run the study again to rewrite the file.`,
+          `delete the file and run the study again.`,
       )
     }
     seen.add(key)

@@ -11,7 +11,7 @@ import { toDigits } from '../../models/framework/values/numbers.ts'
  */
 export function csvLines(text: string, file: string): TableRow[] {
   const fail = (line: number, problem: string): AnalysisError =>
-    new AnalysisError(`${file}, line ${line}: ${problem}. Run the study again to rewrite the file.`)
+    new AnalysisError(`${file}, line ${line}: ${problem}. Delete the file and run the study again.`)
   // Cells are trimmed only if the header has a space beside a separator, as after reformatting by another program.
   const rows = tableRows(text, fail, { exact: !/^.*( [,;\t]|[,;\t] )/.test(text) })
   const [header] = rows
@@ -95,6 +95,6 @@ function noLevel(cell: string, where: string, name: string, levels: readonly Pla
   const some = levels.slice(0, listed).join(', ') + (levels.length > listed ? ', ...' : '')
   const found = cell.trim() === '' ? 'is empty' : `is ${JSON.stringify(cell)}`
   return new AnalysisError(
-    `${where}: ${name} ${found}; expected one of its levels, ${some}. Correct the cell, or run the study again to rewrite the file.`,
+    `${where}: ${name} ${found}; expected one of its levels, ${some}. Correct the cell, or delete the file and run the study again.`,
   )
 }

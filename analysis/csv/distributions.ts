@@ -97,7 +97,7 @@ export function parseDistributions(text: string, file: string, owner?: TableOwne
   return factorLines(text, file, table, owner).map((line) => {
     const batches = line.text('batches').split(' ').map(Number)
     if (countOf(batches) !== line.number('count'))
-      throw new AnalysisError(`${line.where}: batches do not add up to count. Run the study again to rewrite the file.`)
+      throw new AnalysisError(`${line.where}: batches do not add up to count. Delete the file and run the study again.`)
     const value = (column: string): number => line.quantity(column, unitOfRow(line, 'metric', owner), line.text('unit'))
     const { factors } = line
     return {

@@ -41,7 +41,7 @@ function checkColumns(file: string, found: readonly string[], expected: readonly
   ]
   const problem = problems.join(' and ') || 'its columns in a different order'
   throw new AnalysisError(
-    `${where}: the file has ${problem}, compared with its manifest. Was one of the two replaced? Run the study again to rewrite both.`,
+    `${where}: the file has ${problem}, compared with its manifest. Was one of the two replaced? Delete the table and run the study again.`,
   )
 }
 
@@ -54,7 +54,7 @@ function parseRun(
   const where = `${file}, line ${line}`
   const [id = '', name = '', model = '', point = ''] = cells
   if (name === '' && model === '') {
-    const remedy = 'Remove it, or run the study again to rewrite the file'
+    const remedy = 'Remove it, or delete the file and run the study again'
     throw new AnalysisError(`${where}: this row is not a run: it has no study and no model. ${remedy}.`)
   }
   if (name !== study.name || (model !== study.model && !study.variants?.some((one) => one.study.model === model))) {
@@ -109,7 +109,7 @@ function parseRun(
 function seedOf(cell: string, { seed }: StudyDescription, where: string): string {
   if (cell === seed || (cell.trim() !== '' && Number(cell) === Number(seed))) return seed
   throw new AnalysisError(
-    `${where}: seed is ${JSON.stringify(cell)}; the manifest says ${JSON.stringify(seed)}. Correct the cell, or run the study again to rewrite the file.`,
+    `${where}: seed is ${JSON.stringify(cell)}; the manifest says ${JSON.stringify(seed)}. Correct the cell, or delete the file and run the study again.`,
   )
 }
 
@@ -128,7 +128,7 @@ function checkPoints(file: string, lines: readonly TableRow[], runs: readonly Ru
       const [a, b] = [before[name], parameters[name]].map((value) => (value === '' ? 'empty' : String(value)))
       throw new AnalysisError(
         `${file}, lines ${lines[other]!.line} and ${lines[index]!.line}: both belong to point ${point}, but ${name} is ${a} and ${b}. ` +
-          'Correct the cell, or run the study again to rewrite the file.',
+          'Correct the cell, or delete the file and run the study again.',
       )
     }
   }
@@ -150,7 +150,7 @@ function checkOnce(file: string, lines: readonly TableRow[], runs: readonly RunR
         ? 'The rows are duplicates of one run'
         : `Their ids differ (${other} and ${id}): the rows come from two code versions`
     throw new AnalysisError(
-      `${file}, lines ${lines[first]!.line} and ${lines[index]!.line}: both are replication ${replication} of point ${point}. ${why}. Run the study again to rewrite the file.`,
+      `${file}, lines ${lines[first]!.line} and ${lines[index]!.line}: both are replication ${replication} of point ${point}. ${why}. Delete the file and run the study again.`,
     )
   }
 }

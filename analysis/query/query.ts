@@ -105,9 +105,12 @@ function csvProblem(cause: unknown, { originals }: Copies): AnalysisError {
       ? ''
       : `${originals.get(file.trim()) ?? file.trim()}${line === undefined ? '' : `, line ${line}`}: `
   const said = [first, second, third].filter((text) => text !== '' && !text.startsWith('Possible')).join(' ')
-  return new AnalysisError(`${where}the file cannot be read. DuckDB says: ${said} Run the study again to rewrite it.`, {
-    cause,
-  })
+  return new AnalysisError(
+    `${where}the file cannot be read. DuckDB says: ${said} Delete the file and run the study again.`,
+    {
+      cause,
+    },
+  )
 }
 
 function messageOf(cause: unknown): string {

@@ -41,7 +41,7 @@ export function readRecords(path: string, study: StudyDescription): RunRecord[] 
 export function readSomeRecords(path: string, study: StudyDescription): RunRecord[] {
   const runs = readRecords(path, study)
   if (runs.length > 0) return runs
-  throw new AnalysisError(`${path} has no runs, only its header. Run the study again to rewrite it.`)
+  throw new AnalysisError(`${path} has no runs, only its header. Delete the file and run the study again.`)
 }
 
 /** The runs of a `runs.csv` by their factor levels. */

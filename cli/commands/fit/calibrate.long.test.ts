@@ -104,6 +104,6 @@ run: { warmUp: 20s, horizon: 200s }`,
 
   it('never replaces a study with the one that it makes', async () => {
     const ended = await runHere('calibrate', '--measured', table, '--out', file('mine.yaml', 'title: Mine\n'))
-    expect(ended).toMatchObject({ code: 1, err: expect.stringContaining('already exists') })
+    expect(ended).toMatchObject({ code: 1, err: expect.stringContaining('which Meanwhile has not written') })
   })
 })

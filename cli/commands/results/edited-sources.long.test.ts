@@ -107,7 +107,7 @@ it.each(Object.entries(inputs))(
         edit(file, number, `${number}${digit}`)
         // A policy is named for what it imports.
         const named = expect.stringContaining(file === 'weight.json' ? 'order.mjs' : file)
-        expect(await run('check study.yaml')).toMatchObject({ code: 2, err: named })
+        expect(await run('check study.yaml')).toMatchObject({ code: 1, err: named })
         expect(await run('extend study.yaml --by 1')).toMatchObject({ code: 1, err: named })
         expect(await run('pack study.yaml')).toMatchObject({ code: 1, err: named })
         expect(await run('chart study.yaml --format svg')).toMatchObject({ err: named })
@@ -135,7 +135,7 @@ it('takes a comment in a model for no change', async () => {
 it('notices that a part calls another one', async () => {
   await swept(ofSystem)
   edit('study.yaml', '[server, other]', '[other, server]')
-  expect(await run('check study.yaml')).toMatchObject({ code: 2, err: expect.stringContaining('other parts or calls') })
+  expect(await run('check study.yaml')).toMatchObject({ code: 1, err: expect.stringContaining('other parts or calls') })
 })
 
 it('lets no verdict pass on a model with a mistake', async () => {

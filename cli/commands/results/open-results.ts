@@ -107,6 +107,8 @@ export async function openResults(given: string): Promise<Results> {
   const { missingRows } = await import('../../../analysis/missing-rows.ts')
   const results = (await savedTables(folder)) ?? resultsOf(folder)
   for (const missing of missingRows(results, parseQuantity))
-    warn(`${folder} has only ${missing}. Run the study again to restore the rest; finished runs are not repeated.`)
+    warn(
+      `${folder} has only ${missing}. To restore the rest, delete that file and run the study again; finished runs are not repeated.`,
+    )
   return results
 }

@@ -115,7 +115,7 @@ describe('results of which rows are missing', () => {
     })
     const { out, err } = await run('methods', thinned)
     expect(out).toContain('independent replications')
-    expect(err).toContain(`${thinned} has only 5 of 8 runs in runs.csv. Run the study again`)
+    expect(err).toContain(`${thinned} has only 5 of 8 runs in runs.csv. To restore the rest`)
     expect(err).toContain(`${thinned} has only 1 of 2 design points of meanWait in summary.csv.`)
   })
 })
@@ -299,7 +299,7 @@ describe('a broken results folder', () => {
       ['check', bare, '--claims', at('claims.yaml')],
     ]) {
       const { code, err } = await run(...words)
-      expect(err).toContain('bare/runs.csv has no runs, only its header. Run the study again to rewrite it.')
+      expect(err).toContain('bare/runs.csv has no runs, only its header. Delete the file and run the study again.')
       expect(code).toBe(1)
     }
   })

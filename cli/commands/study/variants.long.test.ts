@@ -46,7 +46,7 @@ afterEach(() => {
 it('repeats no run for a new or a renamed variant, whose name stays text', async () => {
   await sweep()
   write('  third: { vary: { db.servers: [1, 2] } }')
-  expect(await run('check s.yaml')).toMatchObject({ code: 2, err: expect.stringContaining('with other variants') })
+  expect(await run('check s.yaml')).toMatchObject({ code: 1, err: expect.stringContaining('with other variants') })
   expect(await sweep()).toContain('20 runs (10 were there already)')
   expect((await run('compare s.yaml')).out).toMatch(/^8 comparisons: 8 IDENTICAL/im)
   write(`  '../<b>"x", y': { vary: { db.servers: [1, 2] } }`)

@@ -1,5 +1,4 @@
 /** The parameters and metrics of a `Workload`, and what it leaves of a model's closed forms and laws. */
-import { ValueProblem } from '../../framework/values/value-problem.ts'
 import { type RequestAccount, requestMetrics } from '../../framework/metrics/account.ts'
 import { type Law, mostLevels, type Tally } from '../../../engine/index.ts'
 import type { ArrivalPattern, Laws, Parameter, Parameters } from '../../framework/model/definition.ts'
@@ -16,24 +15,15 @@ export interface WorkloadSettings {
   readonly byClass: ClassValues
 }
 
-const mix = classMix('Request classes, each with its own metrics: a name, or a mix such as "short 99%, long 1%".')
-
-/** Each class is a level of the metrics by class, so the limit of levels applies. */
-const classes: Parameter<readonly ClassShare[]> = {
-  ...mix,
-  parse(input) {
-    const value = mix.parse(input)
-    const { length } = mix.resolve(value)
-    if (length > mostLevels) throw new ValueProblem(input, `at most ${mostLevels} classes`, `has ${length}`)
-    return value
-  },
-}
-
 /** @param keys the parameters that a class may have its own values of */
 export const classParameters = (
   keys: Parameters,
 ): { class: Parameter<readonly ClassShare[]>; byClass: Parameter<ClassValues> } => ({
-  class: classes,
+  // Each class is a level of the metrics by class.
+  class: classMix(
+    'Request classes, each with its own metrics: a name, or a mix such as "short 99%, long 1%".',
+    mostLevels,
+  ),
   byClass: byClass(keys),
 })
 

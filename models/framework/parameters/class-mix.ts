@@ -14,14 +14,13 @@ const NONE = 'none'
 const expects = `the name of a class, or several with their fractions, such as "read 90%, write 10%", or ${NONE}`
 
 /** Reads `read`, `read 90%, write 10%`, or the same as a map: `{ read: 90%, write: 10% }`. */
-function readMix(input: unknown): ClassShare[] {
+function readMix(input: unknown, most: number = countLimits.classes): ClassShare[] {
   if (input === NONE) return []
   const refuse = (found: string): never => {
     throw new ValueProblem(input, expects, found)
   }
   const entries = entriesOf(input)
-  if (entries.length > countLimits.classes)
-    refuse(`has ${entries.length} classes, and at most ${countLimits.classes} classes are possible`)
+  if (entries.length > most) throw new ValueProblem(input, `at most ${most} classes`, `has ${entries.length}`)
   for (const [name = '', , more] of entries)
     if (!/^[a-z][a-zA-Z0-9]*$/.test(name) || name === NONE || more !== undefined)
       refuse(`has "${name}", and a name is letters and digits that begin in lower case`)
@@ -39,9 +38,12 @@ function mixText(mix: readonly ClassShare[]): string {
   return mix.map(({ name, share }) => `${name} ${percentText(share)}`).join(', ')
 }
 
-/** The classes of the requests of some clients: none, one, or a mix. */
-export function classMix(doc: string): Parameter<readonly ClassShare[]> {
-  const parse = (input: unknown): string => mixText(readMix(input))
+/**
+ * The classes of the requests of some clients: none, one, or a mix.
+ * @param most the largest number of classes; default 10 000
+ */
+export function classMix(doc: string, most?: number): Parameter<readonly ClassShare[]> {
+  const parse = (input: unknown): string => mixText(readMix(input, most))
   return define('text', { doc, default: NONE, unit: '' }, expects, parse, readMix, String)
 }
 
