@@ -30,7 +30,7 @@ export abstract class Ladder extends SortedBatch {
    */
   taken = 0
   protected cancelled = 0
-  private readonly rungs: Rung[] = []
+  private readonly rungs: Rung[] = [new Rung()]
   /** Rungs in use; rungs[depth - 1] is the finest. Rung 0 is always in use: its overflow list is the far future. */
   private depth = 1
   /**
@@ -47,7 +47,6 @@ export abstract class Ladder extends SortedBatch {
   constructor(startTime: number) {
     super()
     this.now = startTime
-    for (let i = 0; i < MAX_RUNGS; i++) this.rungs.push(new Rung())
   }
 
   get size(): number {
@@ -122,9 +121,14 @@ export abstract class Ladder extends SortedBatch {
   private load(list: number): void {
     const rest = this.appendList(list, this.depth === MAX_RUNGS ? ALL : BATCH_SIZE)
     if (rest < 0) return
-    const finer = this.rungs[this.depth++]!
-    finer.reset()
-    this.layOut(finer, this.relink(rest, this.link))
+    this.layOut(this.addRung(), this.relink(rest, this.link))
+  }
+
+  /** Puts an empty rung below the finest. */
+  private addRung(): Rung {
+    const rung = (this.rungs[this.depth++] ??= new Rung())
+    rung.reset()
+    return rung
   }
 
   /** Moves a list into the batch until that holds `most` events; returns the rest of the list. */
@@ -183,10 +187,7 @@ export abstract class Ladder extends SortedBatch {
     if (this.depth === MAX_RUNGS || this.lastTime() === this.firstTime()) return
     if (this.takesAny > 0) this.useLadder()
     const list = this.takeAfter(this.now, BATCH_SIZE)
-    if (list < 0) return
-    const rung = this.rungs[this.depth++]!
-    rung.reset()
-    this.layOut(rung, list)
+    if (list >= 0) this.layOut(this.addRung(), list)
   }
 
   /** Unlinks the cancelled events from all buckets, so that they never outnumber the pending ones. */

@@ -22,10 +22,10 @@ export function later(now: number, delay: number): number {
 function decimalSum(now: number, delay: number): number {
   const sum = now + delay
   const from = Math.round(now * 1e9)
+  if (from / 1e9 !== now) return sum
   const span = Math.round(delay * 1e9)
   const decimal = (from + span) / 1e9
-  if (decimal === sum || !(Math.abs(from + span) < MOST_NANOSECONDS)) return sum
-  return from / 1e9 === now && span / 1e9 === delay ? decimal : sum
+  return decimal !== sum && span / 1e9 === delay && Math.abs(from + span) < MOST_NANOSECONDS ? decimal : sum
 }
 
 /** So many times a span: 3 x 0.1 s is 0.3 s. */

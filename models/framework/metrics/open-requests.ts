@@ -36,8 +36,10 @@ export class OpenRequests {
 
   /** How many were sent between two times, each rounded down to its bin. */
   sentBetween(from: number, until: number): number {
-    const [first, end] = [from, until].map((time) => Math.max(0, Math.floor(time * this.binsPerSecond)))
-    return this.counts.subarray(first, end).reduce((sum, count) => sum + count, 0)
+    const end = Math.min(bins, Math.floor(until * this.binsPerSecond))
+    let sum = 0
+    for (let bin = Math.max(0, Math.floor(from * this.binsPerSecond)); bin < end; bin++) sum += this.counts[bin]!
+    return sum
   }
 
   /** How many have each age, which is rounded down to the end of their bin, s. */
@@ -52,8 +54,8 @@ export class OpenRequests {
 
   /** When the oldest was sent, rounded down to its bin; Infinity without any. */
   get since(): number {
-    const first = this.counts.findIndex((count) => count > 0)
-    return first < 0 ? Infinity : first / this.binsPerSecond
+    for (let bin = 0; bin < bins; bin++) if (this.counts[bin]! > 0) return bin / this.binsPerSecond
+    return Infinity
   }
 
   private merge(): void {

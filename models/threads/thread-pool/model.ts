@@ -170,10 +170,10 @@ export default defineModel({
     // With no completed request the ratio is NaN, whatever the count.
     const perRequest = (count: number): number => count / (seen.throughput.count || NaN)
     return () => ({
+      success: workload.account.success,
       ...seen,
       ...latenciesOf(workload.account),
       ...workload.responses,
-      success: workload.account.success,
       rejection: pool.refused.count / pool.arrivals.count,
       runQueueLength: cores.waiting,
       coreUtilisation: cores.busy.mean / p.cores,
