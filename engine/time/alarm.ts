@@ -82,7 +82,8 @@ export class Alarm implements AlarmEntry {
 
   /** Cancels its event; false if the alarm is not set. */
   cancel(): boolean {
-    if (!this.isLinked) return this.isOrdinary && this.time >= this.events.now && this.events.cancel(this.handle)
+    if (this.isLinked === false)
+      return this.isOrdinary === true && this.time >= this.events.now && this.events.cancel(this.handle)
     this.events.cancelAlarm(this)
     return true
   }
@@ -91,8 +92,15 @@ export class Alarm implements AlarmEntry {
     const { events } = this
     this.scheduler.tells()
     this.isLinked = events.linkAlarm(this)
-    this.isOrdinary = !this.isLinked
-    if (this.isOrdinary) this.handle = events.handle(events.insert(this.time, this.order, this.action))
+    this.isOrdinary = this.isLinked === false
+    if (this.isOrdinary === true) this.insert()
+  }
+
+  private insert(): void {
+    const { events, time, order, action } = this
+    this.handle = events.handle(
+      time === events.now ? events.insertNow(order, action) : events.insert(time, order, action),
+    )
   }
 }
 

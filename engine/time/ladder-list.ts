@@ -94,18 +94,21 @@ export class LadderList extends NearAlarms implements KeepingEventList {
   run(bounds: RunBounds): boolean {
     const { limit, hash } = bounds
     while (this.taken < bounds.last) {
-      const { firstAlarm: alarm, actions, link } = this
       let action: Action | undefined
       if (this.ring.occupied === 0) {
-        if (this.head < this.tail || (this.takesAny === 0 && this.refill())) {
-          const { head } = this
+        const hasNext = this.head < this.tail || (this.takesAny === 0 && this.refill())
+        const { head, firstAlarm: alarm } = this
+        if (alarm !== undefined && (!hasNext || alarm.time < this.times[head]!)) {
+          if (alarm.time > limit) return false
+          this.takeAlarm(alarm)
+          action = alarm.action
+          if (hash !== undefined) hash.add(this.now, alarm.insertion | 0)
+        } else if (hasNext) {
+          const { actions, link } = this
           const time = this.times[head]!
           const slot = this.slots[head]!
-          if (
-            time <= limit &&
-            (alarm === undefined || time < alarm.time) &&
-            (action = actions[slot >> 1]) !== undefined
-          ) {
+          if (time <= limit && (alarm === undefined || time < alarm.time)) action = actions[slot >> 1]
+          if (action !== undefined) {
             this.head = head + 1
             this.now = time
             this.taken++
@@ -117,16 +120,6 @@ export class LadderList extends NearAlarms implements KeepingEventList {
             }
             if (hash !== undefined) hash.add(time, this.stamp[slot | 1]! | 0)
           }
-        }
-        if (
-          action === undefined &&
-          alarm !== undefined &&
-          alarm.time <= limit &&
-          (this.head === this.tail || alarm.time < this.times[this.head]!)
-        ) {
-          this.takeAlarm(alarm)
-          action = alarm.action
-          if (hash !== undefined) hash.add(this.now, alarm.insertion | 0)
         }
       }
       if (action === undefined) {
