@@ -137,7 +137,7 @@ models/servers/thin-client/model.ts:
   for (let number = 0; ; number++) {  ->  for (let number = 0; ; number--) {: Nobody asks which frame it is.
   if (took < interval) yield* sim.delay(interval - took)  ->  if (took <= interval) yield* sim.delay(interval - took): A pause that takes no time is over at once either way.
 models/threads/thread-mapping/runtime.ts:
-  if (options.upcall > 0) seen.cores.run(carrier, options.upcall)  ->  if (options.upcall >= 0) seen.cores.run(carrier, options.upcall): An upcall that takes no time ends at once either way.
+  if (options.upcall > 0) seen.cores.run(onCores[carrier]!, options.upcall)  ->  if (options.upcall >= 0) seen.cores.run(onCores[carrier]!, options.upcall): An upcall that takes no time ends at once either way.
   if (ready.length > 0 && asleep.has(carrier)) dispatch(carrier)  ->  if (ready.length >= 0 && asleep.has(carrier)) dispatch(carrier): Where nobody is ready, dispatch leaves the kernel thread asleep.
 models/transactions/commit/model.ts:
   const whole = ended.at(-2)  ->  const whole = ended.at(-(2 + 1)): Each transaction has as many calls and records as the one before it.

@@ -21,7 +21,7 @@ const estimate = /meanResponse +(1[7-9]|2[0-3])[.\d]* ± /
 
 describe('a copy of a bundled model', () => {
   it('keeps its theory while only comments and layout change', async () => {
-    await copy('threads/thread-pool', 'my/same', { 'pool.ts': ['const BLOCKING =', '// Mine.\nconst   BLOCKING\n='] })
+    await copy('threads/thread-pool', 'my/same', { 'pool.ts': ['const detailsOf =', '// Mine.\nconst   detailsOf\n='] })
     expect((await runHere('run', 'my/same', ...overloaded, ...window)).out).toMatch(/Theory[^]*overloaded/)
   })
 
