@@ -56,6 +56,8 @@ export class MainThread {
   /** Whether it has left all further runs to workers. */
   isRetired = false
   hasWorkers = false
+  /** Milliseconds of the turns of the latest batch, without the time in which a busy machine gave the process no core. */
+  elapsed = 0
   readonly #context = createContext({ turn: undefined })
   readonly #callTurn = new Script('turn()')
   #turnEnd = 0
@@ -63,8 +65,7 @@ export class MainThread {
   /** Does runs of a batch in order, as `worker.ts` does. Once it retires, the result may have no record. */
   async run(batch: Batch): Promise<BatchResult> {
     this.isBusy = true
-    const start = performance.now()
-    const usage = process.cpuUsage()
+    this.elapsed = 0
     const result: Results = { records: [] }
     const models = await this.#modelsOf(batch)
     if (models === undefined) this.isRetired = true
@@ -74,9 +75,7 @@ export class MainThread {
       while (!this.#takeTurn(runs))
     }
     this.isBusy = false
-    // The time that other processes have taken on a busy machine is no reason for more threads.
-    const { user, system } = process.cpuUsage(usage)
-    return { ...result, elapsed: Math.min(performance.now() - start, (user + system) / 1000) }
+    return { ...result, elapsed: this.elapsed }
   }
 
   /** The model of each run. Undefined unless this thread can load and run them all. */
@@ -90,7 +89,9 @@ export class MainThread {
 
   /** @returns whether the batch has ended */
   #takeTurn(runs: Generator<void, void, void>): boolean {
-    this.#turnEnd = clock() + (this.hasWorkers ? turnLength.withWorkers : turnLength.alone)
+    const start = clock()
+    const usage = process.cpuUsage()
+    this.#turnEnd = start + (this.hasWorkers ? turnLength.withWorkers : turnLength.alone)
     this.#context['turn'] = (): boolean => {
       while (clock() < this.#turnEnd) if (runs.next().done) return true
       return false
@@ -106,6 +107,8 @@ export class MainThread {
       return (this.isRetired = true)
     } finally {
       process.exit = exit
+      const { user, system } = process.cpuUsage(usage)
+      this.elapsed += Math.min(clock() - start, (user + system) / 1000)
     }
   }
 
@@ -118,9 +121,9 @@ export class MainThread {
       if (under.isStopped) break
       under.begin(index)
       const model = models[index]!
-      const began = clock()
+      const began = this.elapsed
       const watch = watched(model, spec, listener, (sim) => {
-        const isLong = clock() - began > longRun.after && sim.now < longRun.share * spec.horizon
+        const isLong = sim.now < longRun.share * spec.horizon && this.elapsed - began > longRun.after
         // The horizon says nothing about a model that may end by itself.
         if (isLong && spec.horizon < Infinity && model.laws?.ends === undefined)
           throw new EndedEarly('The run is too long for the main thread.')

@@ -50,8 +50,6 @@ const youngMemory = 48
 const budget = 250
 /** Milliseconds that the first run of all is taken to last. */
 const firstGuess = 40
-/** Milliseconds that a run is taken to last at most, while the model is still being loaded and compiled. */
-const coldEstimate = 10
 /** Milliseconds that a thread needs to load and optimise a model. More threads start only if they save more. */
 const startCost = 1200
 /** After so many milliseconds of one run, the other threads start without an estimate. */
@@ -106,7 +104,8 @@ export class WorkerThreads {
     })
     this.#pool.holdBack()
     this.#watchForLongRun = setInterval(() => {
-      if ([...this.#clocks].some(({ elapsed }) => elapsed > longRun)) this.#useAll()
+      const underWay = this.#main?.isRetired === false ? [this.#main] : [...this.#clocks]
+      if (underWay.some(({ elapsed }) => elapsed > longRun)) this.#useAll()
     }, longRun / 5).unref()
   }
 
@@ -115,10 +114,7 @@ export class WorkerThreads {
    * @param left the number of runs that have not finished
    */
   expect(left: number): void {
-    const remaining = left * (this.busy > longRun ? this.timePerRun : Math.min(this.timePerRun, coldEstimate))
-    // A search that has taken long is likely to ask for further rounds.
-    const work = Math.max(remaining, this.busy / 2)
-    if (work * (1 - 1 / this.jobs) > startCost) this.#useAll()
+    if (this.#work(left) * (1 - 1 / this.jobs) > startCost) this.#useAll()
     const { runs, events } = this.#finished
     const isLong = events > inlining.after && (left * events) / runs > inlining.forEvents && left < Infinity
     if (!isLong || inlinesMore || !this.#maySetFlags) return
@@ -189,6 +185,15 @@ export class WorkerThreads {
     this.stop()
     this.#retireMain()
     await this.#pool.close()
+  }
+
+  /** Milliseconds of work that more threads could share. The first runs are slow, since the model is still being compiled. */
+  #work(left: number): number {
+    const { busy, timePerRun } = this
+    if (this.#main?.isRetired !== false)
+      return busy + left * (busy > longRun ? timePerRun : Math.min(timePerRun, firstGuess))
+    // The main thread is warm, and a worker would not be. But a search that has taken long is likely to go on.
+    return Math.max(left * timePerRun * Math.min(1, busy / longRun), busy / 2)
   }
 
   /** Gives a batch to the first thread that is free. */
