@@ -17,7 +17,9 @@ export class ContentHash {
   readonly #hash = createHash('sha256')
 
   add(bytes: Uint8Array): this {
-    this.#hash.update(bytes.includes(13) ? bytes.filter((byte) => byte !== 13) : bytes)
+    let from = 0
+    for (let at; (at = bytes.indexOf(13, from)) >= 0; from = at + 1) this.#hash.update(bytes.subarray(from, at))
+    this.#hash.update(bytes.subarray(from))
     return this
   }
 
@@ -54,7 +56,8 @@ export function beginsWith(path: string, signature: RegExp): boolean {
 }
 
 /** A crash may leave the first line of a journal cut off. */
-const journalStart = /^(\{"(journal|format|code)":|\{("\w*"?)?$|$)/
+const journalStart =
+  /^(\{"journal":(\d|$)|\{\s*"format":\s*\d+\s*\}\r?\n|\{"code":"[0-9a-f]{16}","key":|\{("\w*"?)?$|$)/
 
 /** Files that need no list, since their name and their first bytes identify them. */
 const selfDescribing: readonly (readonly [name: RegExp, signature: RegExp])[] = [
@@ -63,7 +66,7 @@ const selfDescribing: readonly (readonly [name: RegExp, signature: RegExp])[] = 
   [/^(previous-tables\/)?manifest\.json$/, /"schema":\s*"meanwhile\/manifest@/],
   [/^(previous-tables\/)?inputs\/[^/]+@[0-9a-f]{16}$/, /^/],
   [/^slurm\/order\.\w+\.json$/, /^\{"specs":/],
-  [/^slurm\/log\/\d+_\d+\.out$/, /^/],
+  [/^slurm\/log\/meanwhile-\d+_\d+\.out$/, /^/],
   [/^index\.html$/, /<title>First results<\/title>/],
   [/(^|\/)study\.schema\.json$/, /"title": "A study of this project"/],
 ]
@@ -135,8 +138,13 @@ export class FileList {
 
   add(name: string, hash: string): void {
     if (this.hashesOf(name).includes(hash)) return
-    this.create()
-    appendFileSync(this.#path, lineOf({ name, hash }))
+    try {
+      this.create()
+      appendFileSync(this.#path, lineOf({ name, hash }))
+    } catch (error) {
+      // Without a cache, the file is written all the same, and then counts as the user's.
+      if (this.#path === join(this.folder, listName)) throw error
+    }
     this.#entries = undefined
   }
 

@@ -43,6 +43,9 @@ export const exportNames: readonly string[] = [
 /** How many folders below its results folder a file may be, as a page of the exported explorer is. */
 const deepest = 4
 
+/** How many files a refusal names. */
+const mostNamed = 12
+
 /** The real paths of the files that the present command has read, and of those that its options name for output. */
 const inputs = new Set<string>()
 const outputs = new Set<string>()
@@ -171,15 +174,19 @@ export function checkFolder(folder: string, names: readonly string[] = []): void
 function refuseClashes(folder: string, names: readonly string[]): void {
   const own = listOf(folder)
   const clashes = [...new Set(names)].flatMap((name) => {
-    const reason = obstacle(join(folder, name), { list: own, name })
-    return reason === undefined ? [] : { name, reason }
+    const path = join(folder, name)
+    const reason = obstacle(path, { list: own, name })
+    // Behind a symbolic link, a file is in another list.
+    return reason === undefined || obstacle(path, listingOf(path)) === undefined ? [] : { name, reason }
   })
   if (clashes.length === 0) return
   const { reason } = clashes[0]!
   const paths = clashes.flatMap((one) => (one.reason === reason ? join(folder, one.name) : []))
+  const shown =
+    paths.length > mostNamed ? [...paths.slice(0, mostNamed - 1), `${paths.length - mostNamed + 1} more files`] : paths
   const them = paths.length === 1 ? 'it' : 'them'
   throw new AnalysisError(
-    `This would replace ${list(paths)}, which ${paths.length === 1 ? reason : reason.replace(/^has/, 'have')}. ` +
+    `This would replace ${list(shown)}, which ${paths.length === 1 ? reason : reason.replace(/^has/, 'have')}. ` +
       `Move ${them} away, or choose another folder.`,
   )
 }

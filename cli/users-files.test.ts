@@ -13,7 +13,7 @@ import {
 } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import seedrandom from 'seedrandom'
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { listName } from '../analysis/own-files.ts'
 import { exportNames, tableNames } from '../analysis/write-guard.ts'
 import { makeProgram } from './program.ts'
@@ -68,7 +68,9 @@ describe("in a folder full of a user's files that bear our names", () => {
     ...exportNames,
     ...ofCharts,
     ...'journal.ndjson journal.notes.ndjson journal.lock study.yaml origin.json allocation.json cost.json'.split(' '),
-    ...'measured.csv designs.csv network.json index.html inputs/log.csv slurm/job slurm/submit.sh'.split(' '),
+    ...'measured.csv designs.csv network.json index.html inputs/log.csv slurm/job slurm/submit.sh slurm/log/47_1.out'.split(
+      ' ',
+    ),
     ...'variants/notes.txt rare/rare.csv rare/journal.jsonl .search/journal.ndjson .notes.1.part'.split(' '),
     ...'plan.yaml plan.svg imported.yaml imported-errors.svg sizes-pack.zip studies/study.schema.json'.split(' '),
     ...'csv json log svg pdf yaml parquet html zip'.split(' ').map((extension) => `mine.${extension}`),
@@ -244,6 +246,21 @@ describe('a results folder', () => {
     expect(['out/named.csv', 'out/long.csv', 'out/charts'].map(existsSync)).toEqual([true, true, false])
   })
 
+  it('replaces its own charts behind a symbolic link', async () => {
+    rmSync('out/charts', { recursive: true })
+    mkdirSync('figures')
+    symlinkSync('../figures', 'out/charts', 'junction')
+    for (const _ of [1, 2]) await succeed(sweep)
+    expect(readdirSync('figures')).toContain('latency.svg')
+  })
+
+  it('is exported although the cache cannot be written', async () => {
+    vi.stubEnv('XDG_CACHE_HOME', resolve('sizes.yaml', 'cache'))
+    onTestFinished(() => void vi.unstubAllEnvs())
+    await succeed('export out --long --out long.csv')
+    expect(read('long.csv')).toContain('clients.meanLatency')
+  })
+
   it('keeps the replications of extend in later sweeps, and gives them to new levels', async () => {
     await succeed('extend sizes.yaml --by 2 --jobs 1 --out out')
     const extended = read('out/summary.csv')
@@ -319,6 +336,7 @@ it.each([
   ['where: web.servers > 1\n', ''],
   ['replications: 3', 'replications: 3, confidence: 99%'],
   ['replications: 3', 'replications: 4'],
+  ['replications: 3', 'replications: 2'],
   ['system:', 'sistem:'],
 ])('shows no old numbers for a study in which %j has become %j', async (before, after) => {
   const study = `${sizes}where: web.servers > 1\nclaims: [{ claim: Quick., expect: clients.meanLatency < 1s }]\n`

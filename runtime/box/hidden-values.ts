@@ -47,7 +47,7 @@ export function isCredential(name: string, value: PlainValue): boolean {
 }
 
 /** Whether a value is unlikely to be in a text by chance, as `postgres` or `5000` would be. */
-export const isDistinctive = (text: string): boolean => text.length >= 8 && !/^[a-z]{0,12}$/.test(text)
+export const isDistinctive = (text: string): boolean => text.length >= 6 && !/^([a-z]{0,12}|[\d.]{0,7})$/.test(text)
 
 const hashes = new Map<string, string>()
 
@@ -90,12 +90,13 @@ export const namesInEnvironment = (all: readonly string[]): string[] =>
 export const asEnvironment = (all: readonly string[]): Record<string, string> =>
   Object.fromEntries(all.map((hidden) => [longName(hidden), revealed(hidden)]))
 
-/** What the environment of the command has for a hidden value: that very value, or the user's own credential. */
+/** What the environment of the command has for a hidden value: that very value, or the user's own credential or address. */
 function inEnvironment(hidden: string): string | undefined {
   const name = variableOf(hidden)
   const { env = {} } = (globalThis as Partial<typeof globalThis>).process ?? {}
   const text = env[longName(hidden)] ?? env[name]
-  return text !== undefined && (isCredential(name, text) || hide(name, text) === hidden) ? text : undefined
+  if (text === undefined) return undefined
+  return /(URL|URI|DSN)$/i.test(name) || isCredential(name, text) || hide(name, text) === hidden ? text : undefined
 }
 
 /** A hidden value whose text is not at hand gives way to that of the environment, which then has run ids of its own. */
@@ -113,7 +114,7 @@ export function takeFromEnvironment(hidden: string): void {
 /** The message for hidden values whose texts are not at hand. */
 export function missingText(hidden: readonly string[]): string {
   const names = namesInEnvironment(hidden)
-  return `Missing from the environment: ${names.join(', ')}. The code needs these values, and neither results nor packs keep them. Set them, and repeat the command.`
+  return `Missing from the environment: ${names.join(', ')}. The code needs these values, and neither results nor packs keep them. Set them, and repeat the command. Only a password, key or URL may have another value than the study had.`
 }
 
 /**
@@ -133,7 +134,8 @@ export function withoutHidden(message: string, parameters: ParameterValues): str
     .filter(isHidden)
     .reduce((rest, hidden) => {
       const text = textOfValue(hidden) ?? ''
-      return isDistinctive(text) ? rest.split(text).join(`$${variableOf(hidden)}`) : rest
+      const isSecret = isDistinctive(text) || (text.length > 3 && isCredential(variableOf(hidden), text))
+      return isSecret ? rest.split(text).join(`$${variableOf(hidden)}`) : rest
     }, message)
 }
 

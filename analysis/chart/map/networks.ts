@@ -47,6 +47,8 @@ export function parseNetworks(text: string, path: string): MappedNetwork[] {
   try {
     return z.array(networkSchema).parse(JSON.parse(text))
   } catch (cause) {
-    throw new AnalysisError(`${path} is damaged. Sweep the study again: its saved runs are reused.`, { cause })
+    throw new AnalysisError(`${path} is damaged. Delete it and sweep the study again: its saved runs are reused.`, {
+      cause,
+    })
   }
 }

@@ -149,7 +149,7 @@ async function checkPack(bytes: Uint8Array, results: string): Promise<void> {
   if (first === undefined) return
   if (checked!.sameCode && checked!.manifest.version === packageVersion())
     throw new Error(
-      `${results} does not reproduce, so no pack was written: ${first}. Sweep the study again to rewrite its files.`,
+      `${results} does not reproduce, so no pack was written: ${first}. Delete any file that you have edited, and sweep the study again.`,
     )
   warn(`other code has made ${results}, and this copy of Meanwhile does not reproduce it: ${first}.`)
 }

@@ -157,6 +157,8 @@ it(
         code: 1,
         err: expect.stringContaining('--trust') as string,
       })
+    for (const words of ['check', 'chart'])
+      expect((await runHere(words, 'box/study.yaml')).err).toContain('is part of a pack')
     const { said } = command('reproduce box.zip --trust', { DB_PASSWORD: credentials.DB_PASSWORD })
     expect(said).toContain('Missing from the environment: DATABASE_URL, FILE_ENV_BASE64.')
   },

@@ -17,7 +17,7 @@ import { bareLimits, limitsInOtherUnits } from '../../../experiments/study/metri
 import { readClaim } from '../../../experiments/study/metrics/read-claim.ts'
 import { table } from '../../terminal/table.ts'
 import { exitCodes, print, warn } from '../../terminal/terminal.ts'
-import { openResults, refuseIfEdited, studyBehind, warnIfEdited } from './open-results.ts'
+import { openResults, refuseIfEdited, refuseUnswept, studyBehind, warnIfEdited } from './open-results.ts'
 import { repeatWarnings, withRemarks } from './program-warnings.ts'
 import { withRatioTerms } from '../../../experiments/study/metrics/derived-metrics.ts'
 import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
@@ -75,10 +75,9 @@ async function whatToCheck(
   const study = isFolder ? undefined : findStudy(target)
   const folder = options.results ?? (study === undefined ? target : folderOfResults(study))
   if (study !== undefined && !hasManifest(folder) && (await savedTables(folder)) === undefined) {
-    // A mistake in the study may be why it has no results. With --results, the file may hold only claims.
-    if (options.results === undefined)
-      await (await import('../../../experiments/study/files/load-study.ts')).loadWholeStudy(target)
     const sweep = commandLine(['meanwhile', 'sweep', target, '--out', folder])
+    // With --results, the file may hold only claims.
+    if (options.results === undefined) await refuseUnswept(study, folder, sweep)
     throw new Error(`No results of ${study.name} in ${folder}. Produce them with: ${sweep}`)
   }
   const results = await openResults(folder)

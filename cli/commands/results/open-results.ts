@@ -6,9 +6,11 @@
  * @module
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
+import { dirname, join, relative, resolve } from 'node:path'
 import { list } from '../../../analysis/methods/words.ts'
 import { commandLine, settingWords } from '../../../analysis/command-line.ts'
 import type { Results } from '../../../analysis/manifest.ts'
+import type { StudyFile } from '../../../experiments/study/files/bundled.ts'
 import { parseQuantity } from '../../../models/framework/values/quantity.ts'
 import { note, warn } from '../../terminal/terminal.ts'
 
@@ -23,15 +25,22 @@ export async function resultsFolder(given: string): Promise<string> {
   if (!/\.(ya?ml|[cm]?[jt]s)$/.test(given) && bundledStudies().every(({ name }) => name !== given)) return given
   const study = findStudy(given)
   const folder = (await import('../study/own-folder.ts')).ownFolder(study, 'Give the folder of its results instead.')
-  if (!existsSync(folder)) {
-    // A mistake in the study may be why it has no results.
-    await (await import('../../../experiments/study/files/load-study.ts')).loadWholeStudy(given)
-    throw new Error(
-      `No results of ${study.name} in ${folder}. Produce them with: ${commandLine(['meanwhile', 'sweep', given])}`,
-    )
-  }
+  if (!existsSync(folder)) await refuseUnswept(study, folder, commandLine(['meanwhile', 'sweep', given]))
   await refuseIfEdited(given, folder)
   return folder
+}
+
+/** @throws for a study without results: its own mistake, which may be why, or else how to get them */
+export async function refuseUnswept({ name, file }: StudyFile, folder: string, sweep: string): Promise<never> {
+  const { packOfResults } = await import('../../../analysis/pack/consent.ts')
+  // To read the study of a pack would run its code.
+  for (let above = resolve(file); above !== dirname(above); above = dirname(above)) {
+    const results = join(dirname(above), 'results')
+    if (packOfResults(results) !== undefined)
+      throw new Error(`${file} is part of a pack. Give the folder of its results instead: ${relative('.', results)}`)
+  }
+  await (await import('../../../experiments/study/files/load-study.ts')).loadWholeStudy(file)
+  throw new Error(`No results of ${name} in ${folder}. Produce them with: ${sweep}`)
 }
 
 /** How some results differ from their study as its file is now. */

@@ -34,9 +34,15 @@ export function credentialsOf(study: Study | VariantStudy): string[] {
   return hiddenIn(texts.join(' ')).filter((one) => !isPublic(one) && !levels.includes(textOfValue(one)!))
 }
 
+/** A variable in a comment, such as `# OLD_PASSWORD: secret`. */
+const commentedOut = /((?:^|\s)#[ \t]*([A-Z][A-Z\d_]+)[ \t]*[:=][ \t]*)(\S.*)/gm
+
 /** A study in YAML with its credentials hidden. Other values that a saved study hides are written out. */
 export function yamlForPack(text: string): string {
-  return withVariables(text, ({ name, value }) =>
+  const plain = text.replaceAll(commentedOut, (whole, start: string, name: string, value: string) =>
+    isCredential(name, value) ? `${start}(left out)` : whole,
+  )
+  return withVariables(plain, ({ name, value }) =>
     isHidden(value) && isPublic(value) ? plainValue(textOfValue(value)!) : withoutCredential(name, value),
   )
 }
@@ -85,7 +91,7 @@ export function refuseCredentials(results: string, files: Files, credentials: re
     const name = variableIn(parameter)
     if (name !== undefined && !isHidden(value) && isCredential(name, value))
       throw new Error(
-        `${results} has the value of ${name}, as earlier releases saved it. Sweep the study again, and then pack it.`,
+        `${results} has the value of ${name}, as earlier releases saved it. Sweep the study again with --fresh, which also removes it from the journal, and then pack it.`,
       )
   }
   const searched = credentials.filter((hidden) => isDistinctive(textOfValue(hidden) ?? ''))

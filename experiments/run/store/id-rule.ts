@@ -12,7 +12,7 @@ export interface IdRule {
   /** The added parameters that the model itself declares; a new results folder makes its ids with these. */
   readonly declared?: StudyDescription['added']
   /** Whether the study has free factors, or hidden values. */
-  readonly hasFree?: boolean
+  readonly mayAllMove?: boolean
   /** See `moving`. */
   readonly moved?: (run: RunRecord) => RunRecord
 }
@@ -21,8 +21,8 @@ type Planned = Pick<Study, 'description' | 'model' | 'points'>
 
 export function idRuleOf(study: Planned): IdRule {
   const { data, added, free } = study.description
-  const hasFree = free !== undefined || Object.values(study.points[0] ?? {}).some(isHidden)
-  return { data, added, declared: declaredAdded(study.model), hasFree, moved: moving(study) }
+  const mayAllMove = free !== undefined || Object.values(study.points[0] ?? {}).some(isHidden)
+  return { data, added, declared: declaredAdded(study.model), mayAllMove, moved: moving(study) }
 }
 
 /**

@@ -101,7 +101,7 @@ export class JournalFile {
   *#newsFrom(fd: number): Generator<Entry> {
     for (const { bytes, offset, length } of completeLines(fd, this.#end)) {
       this.#end = offset + length + 1
-      const mayMove = this.#rule?.moved !== undefined && (this.#rule.hasFree === true || bytes.includes('"free":['))
+      const mayMove = this.#rule?.moved !== undefined && (this.#rule.mayAllMove === true || bytes.includes('"free":['))
       const plain = mayMove || this.#asksForNames || this.#idOf !== undefined ? undefined : plainRun(bytes)
       if (plain !== undefined) {
         yield { kind: 'run', id: plain, writtenId: plain, code: this.#code, ok: true, offset, length, bytes }

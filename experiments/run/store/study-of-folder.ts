@@ -90,8 +90,7 @@ export function changesSince(
   const isRedefined = (one: MetricDescription): boolean =>
     saved.metrics.some((old) => old.name === one.name && essence(definitionOf(old)) !== essence(definitionOf(one)))
   if (metrics.some(isRedefined)) changed.push('definitions of metrics')
-  // `best` has rules of its own.
-  if (!manifest.command.startsWith('meanwhile best ')) changed = [...changed, ...changedRules(asked.description, saved)]
+  changed = [...changed, ...changedRules(asked.description, saved, manifest.command)]
   // A warm-up that was found from the data is known only afterwards.
   if (description.warmUpRule?.rule !== study.warmUpRule?.rule) changed.push('warmUp')
   else if (study.warmUpRule === undefined && description.warmUp !== study.warmUp) changed.push('warmUp')
@@ -104,12 +103,14 @@ export function changesSince(
 }
 
 /** The keys under `run` that decide the estimates from given runs, and how many there are. */
-function changedRules(asked: StudyDescription, saved: StudyDescription): string[] {
+function changedRules(asked: StudyDescription, saved: StudyDescription, command: string): string[] {
+  // `best` has rules of its own.
+  if (command.startsWith('meanwhile best ')) return []
+  const isExtended = saved.extended !== undefined || command.startsWith('meanwhile extend ')
   const differs = {
-    // More replications than the study asks for are no change: `extend` may have added them.
     replications:
-      asked.replications > saved.replications ||
-      (asked.replicationRule !== undefined && essence(asked.replicationRule) !== essence(saved.replicationRule)),
+      (isExtended ? asked.replications > saved.replications : asked.replications !== saved.replications) ||
+      essence(asked.replicationRule) !== essence(saved.replicationRule),
     confidence: asked.confidence !== saved.confidence,
     intervals: asked.simultaneous !== saved.simultaneous,
     pairs: asked.pairs !== saved.pairs,

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, join, relative, resolve } from 'node:path'
 import { didYouMean, namesLike } from '../../../models/framework/values/suggest.ts'
 import { studiesRoot } from '../../../models/framework/package-root.ts'
-import { originOf } from './saved-study.ts'
+import { originOf, savedStudyName } from './saved-study.ts'
 import { projectModels } from '../../inputs/user-model/register-model.ts'
 
 /** Where a study file is and what its study is called. */
@@ -48,6 +48,8 @@ export function findStudy(given: string): StudyFile {
     return { name: byPath?.name ?? originOf(given)?.name ?? basename(given).replace(anyExtension, ''), file: given }
   }
   if (anyExtension.test(given)) throw new Error(`There is no study file "${given}".`)
+  if (originOf(join(given, savedStudyName)) !== undefined)
+    throw new Error(`${given} is a results folder. Give its study: ${join(given, savedStudyName)}`)
   if (projectModels().has(given))
     throw new Error(`${given} is a model, not a study. Sweep it with --vary, or give the path of a study file.`)
   const names = bundled.map(({ name }) => name)

@@ -73,7 +73,8 @@ export async function variedStudy(given: string, variation: Variation, read?: Fi
   ]
   const command = commandLine(['meanwhile', 'sweep', given, ...options]).replaceAll(/[\r\n]+/g, ' ')
   const place = base.folder === '.' ? 'the folder where that ran' : `the folder of ${basename(given)}`
-  const header = `# The study of: ${command}\n# To change it, copy it into ${place}.\n`
+  const ofEnv = withoutEnv(studyText(plain)) === studyText(plain) ? '' : ', and put back the values under "env"'
+  const header = `# The study of: ${command}\n# To change it, copy it into ${place}${ofEnv}.\n`
   const toSave = (content: Content): StudyToSave => ({
     name,
     text: header + withoutEnv(studyText(content)),

@@ -1,6 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
+import { claimFolder } from '../../../../analysis/write-guard.ts'
 import { scratchFolder } from '../../../../analysis/scratch-folder.ts'
 import mmc from '../../../../models/queueing/mmc/model.ts'
 import { openJournal } from './journal.ts'
@@ -12,7 +14,7 @@ it('states its format in the first line, and opens files from before it did', ()
   first.close()
   expect(readFileSync(file, 'utf8')).toBe('{"format":1}\n')
   writeFileSync(file, `{"code":"${first.code}","key":"a","result":[2,{"number":"Infinity"}]}\n`)
-  writeFileSync(join(folder.path, 'rare.json'), '{\n  "version": "0.1.0"\n}\n')
+  writeWholeFile(join(folder.path, 'rare.json'), '{\n  "version": "0.1.0"\n}\n')
   const second = openJournal(folder.path, mmc, false)
   second.close()
   expect(second.get('a')).toEqual([2, Infinity])
@@ -20,7 +22,8 @@ it('states its format in the first line, and opens files from before it did', ()
 
 it.each(['journal.jsonl', 'rare.json'])('refuses a %s of a newer format, unless it starts afresh', (name) => {
   using folder = scratchFolder('rare')
-  writeFileSync(join(folder.path, name), '{ "format": 2 }\n')
+  claimFolder(folder.path)
+  writeWholeFile(join(folder.path, name), '{ "format": 2 }\n')
   expect(() => openJournal(folder.path, mmc, false)).toThrow(
     `${name} has format 2, and this version of Meanwhile reads up to 1`,
   )

@@ -113,7 +113,7 @@ async function* jobArray(
       `--cpus-per-task=${jobs}`,
       '--requeue',
       '--open-mode=append',
-      `--output=${join(folder, 'log', '%A_%a.out')}`,
+      `--output=${join(folder, 'log', 'meanwhile-%A_%a.out')}`,
       `--chdir=${process.cwd()}`,
       ...more,
     ]
@@ -141,7 +141,7 @@ async function* jobArray(
 
   function giveUp(): string {
     const logs = join(folder, 'log')
-    const name = `${job?.replace(/;.*/, '')}_`
+    const name = `meanwhile-${job?.replace(/;.*/, '')}_`
     const log = readdirSync(logs).find((file) => file.startsWith(name))
     const said =
       log === undefined ? '' : readFileSync(join(logs, log), 'utf8').trim().split('\n').slice(-3).join('\n  ')
