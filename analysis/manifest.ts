@@ -262,7 +262,7 @@ export function readManifest(resultsDir: string): Manifest {
     data = fromJson(text)
   } catch (cause) {
     const said = cause instanceof Error ? cause.message : String(cause)
-    throw new AnalysisError(`${path} is not valid JSON: ${said}. Run the study again to rewrite it.`, { cause })
+    throw new AnalysisError(`${path} is not valid JSON: ${said}. Delete the file and run the study again.`, { cause })
   }
   const manifest = checked(path, data)
   return manifest.schema === manifestSchema
@@ -280,7 +280,7 @@ function checked(path: string, data: unknown): Manifest {
   if (issue === undefined) return data as Manifest
   const place = z.core.toDotPath(issue.path)
   const given = issue.input === undefined ? `no "${place}"` : `"${place}": ${JSON.stringify(issue.input)}`
-  throw new AnalysisError(`${path} has ${given}; expected ${issue.message}. Run the study again to rewrite it.`)
+  throw new AnalysisError(`${path} has ${given}; expected ${issue.message}. Delete the file and run the study again.`)
 }
 
 // The error of each schema is the noun phrase that follows "expected".

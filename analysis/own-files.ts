@@ -27,7 +27,9 @@ export class ContentHash {
   readonly #hash = createHash('sha256')
 
   add(bytes: Uint8Array): this {
-    this.#hash.update(bytes.includes(13) ? bytes.filter((byte) => byte !== 13) : bytes)
+    let from = 0
+    for (let at; (at = bytes.indexOf(13, from)) >= 0; from = at + 1) this.#hash.update(bytes.subarray(from, at))
+    this.#hash.update(bytes.subarray(from))
     return this
   }
 
@@ -59,20 +61,22 @@ export const isFile = (path: string): boolean => existsSync(path) && statSync(pa
 export function beginsWith(path: string, signature: RegExp): boolean {
   if (!isFile(path)) return false
   const [start = ''] = chunksOf(path)
-  return signature.test(String(start))
+  // A power cut may leave zero bytes in place of the text.
+  return signature.test(String(start).split('\0\0\0\0')[0]!)
 }
 
-/** A crash may leave the first line of a journal cut off, or as zero bytes. */
-const journalStart = /^(\{"(journal|format|code)":|\{("\w*"?)?$|\0|$)/
+/** A crash may leave the first line of a journal cut off. */
+const journalStart =
+  /^(\{"journal":(\d|$)|\{\s*"format":\s*\d+\s*\}\r?\n|\{"code":"[0-9a-f]{16}","key":|\{("\w*"?)?$|$)/
 
 /** Files that need no list, since their name and their first bytes identify them. */
 const selfDescribing: readonly (readonly [name: RegExp, signature: RegExp])[] = [
   [/^(journal(\.[\w.-]+)?\.ndjson|journal\.jsonl|slurm\/results\..+\.ndjson)$/, journalStart],
-  [/^journal\.lock$/, /^(\{"pid":|\0)/],
+  [/^journal\.lock$/, /^(\{"pid":|$)/],
   [/^(previous-tables\/)?manifest\.json$/, /"schema":\s*"meanwhile\/manifest@/],
   [/^(previous-tables\/)?inputs\/[^/]+@[0-9a-f]{16}$/, /^/],
   [/^slurm\/order\.\w+\.json$/, /^\{"specs":/],
-  [/^slurm\/log\/\d+_\d+\.out$/, /^/],
+  [/^slurm\/log\/meanwhile-\d+_\d+\.out$/, /^/],
   [/^index\.html$/, /<title>First results<\/title>/],
   [/(^|\/)study\.schema\.json$/, /"title": "A study of this project"/],
 ]
@@ -144,8 +148,13 @@ export class FileList {
 
   add(name: string, hash: string): void {
     if (this.hashesOf(name).includes(hash)) return
-    this.create()
-    appendFileSync(this.#path, lineOf({ name, hash }))
+    try {
+      this.create()
+      appendFileSync(this.#path, lineOf({ name, hash }))
+    } catch (error) {
+      // Without a cache, the file is written all the same, and then counts as the user's.
+      if (this.#path === join(this.folder, listName)) throw error
+    }
     this.#entries = undefined
   }
 

@@ -11,9 +11,9 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import seedrandom from 'seedrandom'
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { listName } from '../analysis/own-files.ts'
 import { exportNames, tableNames } from '../analysis/write-guard.ts'
 import { makeProgram } from './program.ts'
@@ -64,9 +64,13 @@ describe("in a folder full of a user's files that bear our names", () => {
     ['svg', 'pdf', 'png', 'vl.json', 'csv', 'txt', 'tex'].map((format) => `charts/${id}.${format}`),
   )
   const names = [
-    ...[...tableNames, ...exportNames, ...ofCharts, ...tableNames.map((name) => `previous-tables/${name}`)],
+    ...tableNames.flatMap((name) => [name, `previous-tables/${name}`]),
+    ...exportNames,
+    ...ofCharts,
     ...'journal.ndjson journal.notes.ndjson journal.lock study.yaml origin.json allocation.json cost.json'.split(' '),
-    ...'measured.csv designs.csv network.json index.html inputs/log.csv slurm/job slurm/submit.sh'.split(' '),
+    ...'measured.csv designs.csv network.json index.html inputs/log.csv slurm/job slurm/submit.sh slurm/log/47_1.out'.split(
+      ' ',
+    ),
     ...'variants/notes.txt rare/rare.csv rare/journal.jsonl .search/journal.ndjson .notes.1.part'.split(' '),
     ...'plan.yaml plan.svg imported.yaml imported-errors.svg sizes-pack.zip studies/study.schema.json'.split(' '),
     ...'csv json log svg pdf yaml parquet html zip'.split(' ').map((extension) => `mine.${extension}`),
@@ -143,7 +147,9 @@ describe("in a folder full of a user's files that bear our names", () => {
     const line = command.replace('ID', read(join(results, 'runs.csv')).split('\n')[1]!.slice(0, 16))
     for (const name of names) if (line.includes(name) || random() < 0.8) write(name, `The user's ${name}`)
     const mine = snapshot()
-    for (let successes = 0; successes < 2;) {
+    // A project is made only once.
+    const times = line.startsWith('init') ? 1 : 2
+    for (let successes = 0; successes < times;) {
       const before = snapshot()
       const { code, err } = await run(line)
       expect(snapshot()).toMatchObject(mine)
@@ -240,6 +246,21 @@ describe('a results folder', () => {
     expect(['out/named.csv', 'out/long.csv', 'out/charts'].map(existsSync)).toEqual([true, true, false])
   })
 
+  it('replaces its own charts behind a symbolic link', async () => {
+    rmSync('out/charts', { recursive: true })
+    mkdirSync('figures')
+    symlinkSync('../figures', 'out/charts', 'junction')
+    for (const _ of [1, 2]) await succeed(sweep)
+    expect(readdirSync('figures')).toContain('latency.svg')
+  })
+
+  it('is exported although the cache cannot be written', async () => {
+    vi.stubEnv('XDG_CACHE_HOME', resolve('sizes.yaml', 'cache'))
+    onTestFinished(() => void vi.unstubAllEnvs())
+    await succeed('export out --long --out long.csv')
+    expect(read('long.csv')).toContain('clients.meanLatency')
+  })
+
   it('keeps the replications of extend in later sweeps, and gives them to new levels', async () => {
     await succeed('extend sizes.yaml --by 2 --jobs 1 --out out')
     const extended = read('out/summary.csv')
@@ -291,6 +312,14 @@ describe('a sweep in one line', () => {
     expect(await succeed('sweep out/study.yaml --jobs 1')).toMatch(/= (\d) runs \(\1 were there already\)/)
   })
 
+  it('finds the files of its study by an absolute path, as it is saved across Windows drives', async () => {
+    write('data/times.csv', 'time (ms)\n5\n7\n')
+    write('data/shop.yaml', shop.replace('exponential(10ms)', 'empirical(times.csv time)'))
+    await succeed('sweep data/shop.yaml --vary web.servers=1,2 --jobs 1 --out far')
+    write('far/origin.json', JSON.stringify({ ...JSON.parse(read('far/origin.json')), folder: resolve('data') }))
+    expect(await succeed('sweep far/study.yaml --jobs 1')).toContain('(6 were there already)')
+  })
+
   it('refuses other settings, and keeps an edited study', async () => {
     const more = `sweep shop.yaml --vary web.servers=1,2,3 ${options}`
     expect((await run(`${more} --set web.work=1ms`)).err).toContain('holds another study')
@@ -307,6 +336,7 @@ it.each([
   ['where: web.servers > 1\n', ''],
   ['replications: 3', 'replications: 3, confidence: 99%'],
   ['replications: 3', 'replications: 4'],
+  ['replications: 3', 'replications: 2'],
   ['system:', 'sistem:'],
 ])('shows no old numbers for a study in which %j has become %j', async (before, after) => {
   const study = `${sizes}where: web.servers > 1\nclaims: [{ claim: Quick., expect: clients.meanLatency < 1s }]\n`

@@ -21,7 +21,8 @@ import {
   segmented,
 } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
-import { chartMetrics, chartProblem, chartSource, yNames } from './check-chart.ts'
+import { chartProblem } from './chart-problem.ts'
+import { chartMetrics, chartSource, yNames } from './check-chart.ts'
 import { missingGlyphs } from './font.ts'
 import { MeasuredMarks, placeMeasurements, type Simulated } from './measured.ts'
 import { readDistribution } from './read-distribution.ts'
@@ -140,7 +141,7 @@ function checkTwice(summary: readonly SummaryRow[]): void {
     if (seen.has(key)) {
       throw new AnalysisError(
         `summary.csv has two rows for ${metric} at point ${point}. Rows of two versions of the code must not be mixed; ` +
-          `run the study again to rewrite the file.`,
+          `delete the file and run the study again.`,
       )
     }
     seen.add(key)

@@ -11,6 +11,7 @@ import { caught } from '../../../models/framework/values/value-problem.ts'
 import { isBundled, loadModel } from '../../../models/framework/catalogue/registry.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import { decidedByFile } from '../../../models/framework/model/policy/policy.ts'
+import { unused } from '../../../models/framework/model/with-policies.ts'
 import { hiddenIn, isHidden, takeFromEnvironment } from '../../../runtime/box/hidden-values.ts'
 import { originsFile, originsText, recallHidden } from '../../study/files/hidden-origins.ts'
 import { requireConsent } from '../../../analysis/pack/consent.ts'
@@ -29,6 +30,7 @@ export function saveInputs(results: string, model: Model, points: readonly Pick<
   const files = contentsOf(points.map(({ parameters }) => filesOfRun(parameters, model.program)))
   const folder = join(results, inputsFolder)
   const origins = originsText(results, Object.keys(files).filter(isHidden))
+  // A sweep that has its values from the environment knows no origin, and keeps those of the last one.
   if (origins !== undefined) writeWholeFile(join(results, originsFile), origins)
   for (const [value, content] of Object.entries(files))
     if (!isHidden(value) && !isIntact(join(folder, value)) && !linkToOtherVariant(results, value))
@@ -79,7 +81,9 @@ export async function modelOfResults(results: string, of: Manifest | RunRecord):
   const values = existsSync(folder) ? readdirSync(folder) : []
   takeFiles(Object.fromEntries(values.map((value) => [value, savedInput(folder, value)])))
   const program = savedProgram(results, name)
-  const policies = runs.flatMap(Object.entries).flatMap(([key, value]) => (decidedByFile(key) ? String(value) : []))
+  const policies = runs
+    .flatMap(Object.entries)
+    .flatMap(([key, value]) => (decidedByFile(key) && value !== unused ? String(value) : []))
   const isOwn = program === undefined ? !isBundled(name) : plainSystemIn(textOfValue(program)!) === undefined
   if (isOwn || policies.length > 0) await requireConsent(results, [...(isOwn ? [program ?? name] : []), ...policies])
   await recallHidden(results, async (file) => (await import('../../study/files/load-study.ts')).loadWholeStudy(file))

@@ -107,7 +107,7 @@ export class JournalFile {
       const isOlder = this.#format < format
       if (isOlder) this.#olderUntil = this.#end
       const bytes = isOlder ? upgradedLine(stored) : stored
-      const mayMove = this.#rule?.moved !== undefined && (this.#rule.hasFree === true || bytes.includes('"free":['))
+      const mayMove = this.#rule?.moved !== undefined && (this.#rule.mayAllMove === true || bytes.includes('"free":['))
       const plain = mayMove || this.#asksForNames || this.#idOf !== undefined ? undefined : plainRun(bytes)
       if (plain !== undefined) {
         yield { kind: 'run', id: plain, writtenId: plain, code: this.#code, ok: true, offset, length, bytes }

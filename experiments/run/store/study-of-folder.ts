@@ -8,6 +8,7 @@ import { runCode } from './code-hash.ts'
 import { withStoredIds } from './stored-ids.ts'
 import { pointsOf } from '../../study/design/plan.ts'
 import { contentsOf, filesOf, valueForm } from '../../../models/framework/parameters/data/input-texts.ts'
+import { hiddenAsIn } from '../../../runtime/box/hidden-values.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
@@ -89,8 +90,7 @@ export function changesSince(
   const isRedefined = (one: MetricDescription): boolean =>
     saved.metrics.some((old) => old.name === one.name && essence(definitionOf(old)) !== essence(definitionOf(one)))
   if (metrics.some(isRedefined)) changed.push('definitions of metrics')
-  // `best` has rules of its own.
-  if (!manifest.command.startsWith('meanwhile best ')) changed = [...changed, ...changedRules(asked.description, saved)]
+  changed = [...changed, ...changedRules(asked.description, saved, manifest.command)]
   // A warm-up that was found from the data is known only afterwards.
   if (description.warmUpRule?.rule !== study.warmUpRule?.rule) changed.push('warmUp')
   else if (study.warmUpRule === undefined && description.warmUp !== study.warmUp) changed.push('warmUp')
@@ -103,12 +103,14 @@ export function changesSince(
 }
 
 /** The keys under `run` that decide the estimates from given runs, and how many there are. */
-function changedRules(asked: StudyDescription, saved: StudyDescription): string[] {
+function changedRules(asked: StudyDescription, saved: StudyDescription, command: string): string[] {
+  // `best` has rules of its own.
+  if (command.startsWith('meanwhile best ')) return []
+  const isExtended = saved.extended !== undefined || command.startsWith('meanwhile extend ')
   const differs = {
-    // More replications than the study asks for are no change: `extend` may have added them.
     replications:
-      asked.replications > saved.replications ||
-      (asked.replicationRule !== undefined && essence(asked.replicationRule) !== essence(saved.replicationRule)),
+      (isExtended ? asked.replications > saved.replications : asked.replications !== saved.replications) ||
+      essence(asked.replicationRule) !== essence(saved.replicationRule),
     confidence: asked.confidence !== saved.confidence,
     intervals: asked.simultaneous !== saved.simultaneous,
     pairs: asked.pairs !== saved.pairs,
@@ -159,8 +161,10 @@ function changedValues(asked: Study, folder: string, { fixed = {}, points: count
   const known = new Set(points.map(({ id }) => id))
   if (readSummary(join(folder, 'summary.csv')).every(({ point }) => known.has(point)))
     return known.size > count ? ['design points'] : []
-  const names = Object.keys(fixed).filter((name) => points.some(({ parameters }) => parameters[name] !== fixed[name]))
-  return names.length === 0 ? ['parameters'] : names
+  // Earlier releases saved the values under `env` that are hidden now, and so had other ids.
+  const saved = hiddenAsIn(study.points[0] ?? {}, fixed)
+  const names = Object.keys(saved).filter((name) => points.some(({ parameters }) => parameters[name] !== saved[name]))
+  return names.length === 0 && essence(saved) === essence(fixed) ? ['parameters'] : names
 }
 
 /** Values, names and levels; not the words that describe them. */

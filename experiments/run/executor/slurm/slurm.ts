@@ -106,17 +106,18 @@ async function* jobArray(
     const code = Object.fromEntries(specs.map((spec) => [spec.model, runCode(spec).hash]))
     const order = join(folder, `order.${Date.now().toString(36)}.json`)
     for (const old of orders()) rmSync(join(folder, old), { force: true })
-    writeOrder(order, { specs, code, version: packageVersion(), limits: { time, memory } })
-    job = await sbatch(script(order, count), [
+    const variables = writeOrder(order, { specs, code, version: packageVersion(), limits: { time, memory } })
+    const words = [
       `--job-name=meanwhile`,
       `--array=1-${count}`,
       `--cpus-per-task=${jobs}`,
       '--requeue',
       '--open-mode=append',
-      `--output=${join(folder, 'log', '%A_%a.out')}`,
+      `--output=${join(folder, 'log', 'meanwhile-%A_%a.out')}`,
       `--chdir=${process.cwd()}`,
       ...more,
-    ])
+    ]
+    job = await sbatch(script(order, count), words, variables)
     writeWholeFile(join(folder, 'job'), `${job}\n`)
     options.notice?.(`Slurm job ${job}: ${specs.length} runs in ${count} tasks.`)
   }
@@ -140,7 +141,7 @@ async function* jobArray(
 
   function giveUp(): string {
     const logs = join(folder, 'log')
-    const name = `${job?.replace(/;.*/, '')}_`
+    const name = `meanwhile-${job?.replace(/;.*/, '')}_`
     const log = readdirSync(logs).find((file) => file.startsWith(name))
     const said =
       log === undefined ? '' : readFileSync(join(logs, log), 'utf8').trim().split('\n').slice(-3).join('\n  ')
