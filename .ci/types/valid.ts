@@ -80,6 +80,15 @@ export async function studiesOfOtherTypes<P extends Parameters, M extends Metric
 
 export const ofEachCaller: System['parts'] = { retry: { part: 'retry', copies: 'per-caller' } }
 
-export const standIn: BalancedServer = { name: 'a', id: 1, inside: 2, weight: 1, fullWeight: 1, zone: 'b', work: 3 }
+export const standIn: BalancedServer = {
+  name: 'a',
+  id: 1,
+  inside: 2,
+  weight: 1,
+  fullWeight: 1,
+  zone: 'b',
+  work: 3,
+  probe() {},
+}
 
 export const probe = (server: BalancedServer): void => server.probe()
