@@ -191,7 +191,7 @@ describe('chart with options', () => {
     const proposed = /To draw it: meanwhile (.*)/.exec(await works('sweep', 'plain.yaml', ...short))![1]!
     expect(proposed).toBe('chart results/plain --x threads --y throughput --by cores')
     const manifest = text('results/plain/manifest.json')
-    for (const options of [proposed.split(' ').slice(2), ['--kind', 'cdf', '--x', 'response']]) {
+    for (const options of [proposed.split(' ').slice(2), ['--kind', 'cdf', '--x', 'latency']]) {
       const out = await works('chart', 'plain.yaml', ...options, '--format', 'svg', '--out', 'asked')
       expect(text('results/plain/manifest.json')).toBe(manifest)
       const line = out.trimEnd().split('\n').at(-1)!

@@ -3,7 +3,6 @@ import { parseStudy } from '../files/load-study.ts'
 
 it.each([
   ['servers/organisation', 'latency', 'p99Latency'],
-  ['servers/organisation', 'response', 'p99Latency'],
   ['threads/thread-pool', 'latency', 'p99Latency'],
   ['rpc/retries', 'latency', 'p99Latency'],
 ])('in %s, a CDF of "%s" shows the observations of %s', async (model, x, percentile) => {

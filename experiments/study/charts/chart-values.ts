@@ -34,7 +34,7 @@ export function percentileOf(
   name: string,
 ): string | undefined {
   const named = metrics.filter((metric) => metric.quantile !== undefined && observedName(metric.name) === name)
-  // Under a common name such as `latency`, all of them are pooled with the released metric.
+  // Several percentiles may be pooled with one metric, which has the observations.
   return (named.find(({ pooledWith }) => pooledWith === undefined) ?? named[0])?.name
 }
 
