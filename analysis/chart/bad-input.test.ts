@@ -68,6 +68,7 @@ describe('a results folder that is broken', () => {
     write(ecdf)
     edit('runs.csv', (text) => `${text}${(text.split('\n')[1] ?? '').replace('s2l0.5r0', 'other')}\n`)
     await expect(drawn()).rejects.toThrow('the rows come from two code versions')
+    rmSync(join(folder, 'runs.csv'))
     write(byLoad)
     edit('summary.csv', (text) => text + text.slice(text.indexOf('\n') + 1))
     await expect(drawn()).rejects.toThrow('summary.csv has two rows for meanWait at point s2l0.5. Rows of two versions')
