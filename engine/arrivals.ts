@@ -6,8 +6,7 @@ import { Ramp } from './ramp.ts'
 import type { RandomStream } from './random/stream.ts'
 import { Schedule } from './resource/schedule.ts'
 import type { Simulation } from './simulation.ts'
-import { Alarm } from './time/alarm.ts'
-import type { EventHandle } from './time/event-list.ts'
+import type { Arrival, EventHandle } from './time/event-list.ts'
 import { Order } from './time/order.ts'
 import type { Scheduler } from './time/scheduler.ts'
 
@@ -94,8 +93,8 @@ export function arrivals(sim: Simulation, options: ArrivalsOptions, onArrival: (
   return new Source(sim.scheduler, options, onArrival)
 }
 
-/** What the events of a source are for: one object and one alarm for all of them. */
-class Source implements ArrivalSource {
+/** What the events of a source are for: one object, and one slot of the event list, for all of them. */
+class Source implements Arrival, ArrivalSource {
   count = 0
   private readonly scheduler: Scheduler
   private readonly onArrival: (index: number) => void
@@ -104,8 +103,10 @@ class Source implements ArrivalSource {
   private readonly moved: Times['moved']
   private readonly nextFirst: boolean
   private readonly limit: number
-  private readonly alarm: Alarm
-  private hasEnded = false
+  /** Slot of its events, -1 once the source has ended. */
+  private slot: number
+  /** Whether an arrival is scheduled. */
+  private pending = false
   private presentPace = 1
   /** The event that starts the source at `from`, kept so that `stop` can cancel it. */
   private readonly opening: EventHandle | undefined = undefined
@@ -138,12 +139,15 @@ class Source implements ArrivalSource {
     this.moved = moved
     this.nextFirst = nextFirst
     this.limit = 'rate' in options && options.rate === 0 ? 0 : limit
-    // The run loop calls a function faster than a method. Traces show its name.
-    const arrive = Object.defineProperty(this.arrive.bind(this), 'name', { value: onArrival.name || 'arrival' })
-    this.alarm = new Alarm(scheduler, arrive, Order.normal)
+    this.slot = scheduler.events.keepSlot(this)
     if (this.limit === 0) this.stop()
     else if ('times' in options || options.from === undefined) this.plan()
     else this.opening = scheduler.events.handle(scheduler.insertAt(options.from, () => this.plan(), Order.before))
+  }
+
+  /** What traces call its events. */
+  get name(): string {
+    return this.onArrival.name || 'arrival'
   }
 
   get pace(): number {
@@ -151,16 +155,21 @@ class Source implements ArrivalSource {
   }
 
   set pace(pace: number) {
-    const { presentPace: before, alarm } = this
+    const { presentPace: before, slot } = this
+    const { events } = this.scheduler
     requireNumber(pace > 0 && pace < Infinity, 'arrivals', 'pace', pace, 'a finite number > 0')
     this.presentPace = pace
-    if (pace === before || !alarm.cancel()) return
-    const time = this.moved(alarm.time, before, pace)
-    if (time < Infinity) alarm.at(time)
+    if (!this.pending || pace === before) return
+    const due = events.timeOf(slot)
+    this.slot = events.cancelKept(slot)
+    const time = this.moved(due, before, pace)
+    this.pending = time < Infinity
+    if (this.pending) events.insertKept(time, Order.normal, this.slot)
     else this.stop()
   }
 
-  private arrive(): void {
+  arrive(): void {
+    this.pending = false
     const index = this.count++
     if (this.nextFirst) this.plan()
     this.onArrival(index)
@@ -168,18 +177,20 @@ class Source implements ArrivalSource {
   }
 
   stop(): void {
-    if (this.hasEnded) return
+    if (this.slot < 0) return
     const { events } = this.scheduler
     if (this.opening !== undefined) events.cancel(this.opening)
-    this.alarm.cancel()
-    this.hasEnded = true
+    events.free(this.pending ? events.cancelKept(this.slot) : this.slot)
+    this.slot = -1
+    this.pending = false
   }
 
   private plan(): void {
-    if (this.hasEnded) return
+    if (this.slot < 0) return
     const time = this.count < this.limit ? this.nextTime(this.presentPace) : Infinity
     if (time === Infinity) return this.stop()
-    this.alarm.at(time)
+    this.scheduler.events.insertKept(time, Order.normal, this.slot)
+    this.pending = true
   }
 }
 
