@@ -77,8 +77,7 @@ export async function findSides(
   const overrides = overridesOf(options)
   const [first] = revisions
   if (first === undefined) {
-    // Released versions accept --replications here, without effect.
-    const [flag] = settingWords(overrides).filter((word) => /^--(?!replications)/.test(word))
+    const [flag] = settingWords(overrides).filter((word) => word.startsWith('--'))
     if (flag !== undefined) throw new Error(`${flag} is for revisions; both sides are results folders.`)
     if (study !== undefined) throw new Error('--study is for revisions; both sides are results folders.')
     return [saved[0]!, saved[1]!]

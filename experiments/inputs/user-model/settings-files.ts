@@ -1,20 +1,26 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 
-/** The files whose settings apply to the sources in a folder: each package.json above it, and the nearest tsconfig.json with its bases. */
+/** The files whose settings apply to the sources in a folder: each package.json and jsconfig.json above it, and the nearest tsconfig.json with its bases. */
 export function settingsFiles(folder: string): string[] {
   const [config] = allAbove(folder, 'tsconfig.json')
-  return [...allAbove(folder, 'package.json'), ...(config === undefined ? [] : withBases(config))]
+  const others = ['package.json', 'jsconfig.json'].flatMap((name) => allAbove(folder, name))
+  return [...others, ...(config === undefined ? [] : withBases(config))]
 }
 
-/** A tsconfig.json, and the files that it extends by their paths. */
+/** A tsconfig.json, and the files that it extends, by their paths or from packages. */
 function withBases(config: string): string[] {
   const found = new Set([config])
   for (const file of found) {
     const bases = readFileSync(file, 'utf8').matchAll(/"extends"\s*:\s*("[^"]*"|\[[^\]]*\])/g)
-    for (const base of [...bases].flatMap(([, names]) => names!.match(/(?<=")\.[^"]*/g) ?? [])) {
-      const path = resolve(dirname(file), base.endsWith('.json') ? base : `${base}.json`)
-      if (existsSync(path)) found.add(path)
+    for (const quoted of [...bases].flatMap(([, names]) => names!.match(/"[^"]*"/g) ?? [])) {
+      const base = quoted.slice(1, -1)
+      const roots = base.startsWith('.') ? [dirname(file)] : allAbove(dirname(file), 'node_modules')
+      const paths = [...roots, dirname(file)].flatMap((root) =>
+        [base, `${base}.json`, `${base}/tsconfig.json`].map((name) => resolve(root, name)),
+      )
+      const path = paths.find((one) => one.endsWith('.json') && existsSync(one))
+      if (path !== undefined) found.add(path)
     }
   }
   return [...found]

@@ -35,9 +35,9 @@ const fastestAllocation = 3e6
  */
 const longRun = { share: 0.02, after: 1000 }
 
-/** What lets a user's program end the process, outlast its run or change globals, or shows if a run is started twice. */
+/** What lets a user's program end the process, outlast its run or change globals, shows if a run is started twice, or hides a full stack. */
 const sideEffects =
-  /\b(?:process[.[]\S|(?:console|globalThis|prototype|async|await|Promise|queueMicrotask|set(?:Timeout|Interval|Immediate)|__require)\b|import\(|from "(?!meanwhile:))/
+  /\b(?:process[.[]\S|= process\b|(?:catch|console|globalThis|prototype|async|await|Promise|queueMicrotask|set(?:Timeout|Interval|Immediate)|__require)\b|import\(|from "(?!meanwhile:))/
 
 const needsWorker = (file: FileContent): boolean =>
   typeof file === 'string' && hasOwnFiles(file) && sideEffects.test(file)
@@ -48,7 +48,7 @@ function refuseExit(): never {
 }
 
 /** The errors that are for a worker to report: it has a larger stack and its own memory, and may exit. */
-const trouble = /memory|too deeply|call stack|allocation failed|process\.exit|too long for the main thread/i
+const trouble = /memory|too deeply|call stack|allocation failed|process\.exit/i
 
 export class MainThread {
   /** Whether it has a batch. It takes one at a time. */
@@ -125,8 +125,8 @@ export class MainThread {
       const watch = watched(model, spec, listener, (sim) => {
         const isLong = sim.now < longRun.share * spec.horizon && this.elapsed - began > longRun.after
         // The horizon says nothing about a model that may end by itself.
-        if (isLong && spec.horizon < Infinity && model.laws?.ends === undefined)
-          throw new EndedEarly('The run is too long for the main thread.')
+        if (isLong && spec.horizon < Infinity && model.laws?.ends === undefined) this.isRetired = true
+        if (this.isRetired) throw new EndedEarly('The run moves to a worker.')
         if (clock() >= this.#turnEnd) sim.pause()
       })
       let record: RunRecord
@@ -135,7 +135,7 @@ export class MainThread {
       } catch (error) {
         record = failureOf(spec, error, model)
       }
-      if (trouble.test(record.error ?? '')) this.isRetired = true
+      if (this.isRetired || trouble.test(record.error ?? '')) this.isRetired = true
       else if (under.isStopped && record.soFar !== undefined) result.unfinished = record
       else result.records.push(record)
       if (this.isRetired || clock() - start > batch.budget) break

@@ -15,7 +15,7 @@ import { RequestAccount } from '../../framework/metrics/account.ts'
 import type { ArrivalPattern } from '../../framework/model/definition.ts'
 import type { ChangingPopulation } from '../../framework/parameters/arrivals/population.ts'
 import { varying } from '../../framework/parameters/widened.ts'
-import type { HostProcess, Timer } from '../hosts/host-process.ts'
+import type { HostProcess, HostAlarm } from '../hosts/host-process.ts'
 import { drawClass } from './classes.ts'
 import { followPopulation } from './population.ts'
 import type { WorkloadSettings } from './workload-keys.ts'
@@ -65,7 +65,7 @@ export class Workload<P extends WorkloadSettings, Demands> {
   private readonly mix: { readonly classes: RequestClass<Demands>[]; readonly stream: RandomStream } | undefined
   private readonly slowdowns: Slowdowns | undefined
   /** By closed-loop client: sends its next request. It is undefined while the client has left and has no request. */
-  private readonly senders: (Timer | undefined)[] = []
+  private readonly senders: (HostAlarm | undefined)[] = []
   /** The closed-loop clients with a lower number are present. */
   private present = 0
   /** The number of the current open-loop arrival. */

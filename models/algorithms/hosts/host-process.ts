@@ -13,7 +13,7 @@ import type { ModelNetwork } from '../../framework/model/definition.ts'
 type Host = ReturnType<ModelNetwork['hostAt']>
 
 /** An alarm of the simulation or of a host. */
-export type Timer = Pick<Alarm, 'after' | 'at' | 'cancel'>
+export type HostAlarm = Pick<Alarm, 'after' | 'at' | 'cancel'>
 
 /** The timers of a host, as the simulation has them. A handle is valid only for the clock that gave it. */
 export interface Clock {
@@ -21,7 +21,7 @@ export interface Clock {
   timeOut(delay: number, action: () => void): EventHandle
   timeOutAt(deadline: number, action: () => void): EventHandle
   cancel(handle: EventHandle): boolean
-  alarm(action: () => void, order?: Order): Timer
+  alarm(action: () => void, order?: Order): HostAlarm
 }
 
 /** The handle of nothing, which may be cancelled like any other. */
@@ -69,14 +69,14 @@ export class HostProcess implements Clock {
     return this.add(action, (expire) => this.sim.timeOutAt(deadline, expire))
   }
 
-  alarm(action: () => void, order: Order = Order.normal): Timer {
+  alarm(action: () => void, order: Order = Order.normal): HostAlarm {
     const { sim } = this
     const { set, cancel } = this.single((time) => this.add(action, (expire) => sim.scheduleAt(time, expire, order)))
     return { after: (delay) => set(later(sim.now, delay)), at: set, cancel }
   }
 
   /** An alarm whose delays are `work`. */
-  workAlarm(action: () => void): Omit<Timer, 'at'> {
+  workAlarm(action: () => void): Omit<HostAlarm, 'at'> {
     const { set, cancel } = this.single((time) => this.work(time, action))
     return { after: set, cancel }
   }

@@ -1,4 +1,3 @@
-import { runInNewContext } from 'node:vm'
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import type { Tried } from '../../framework/systems/calls/job.ts'
@@ -61,21 +60,10 @@ describe('balancers before the same copies', () => {
     expect(shown.size).toBe(2)
   })
 
-  // As text, so that no compiler changes their parameters.
-  it.each([
-    '(server, latency, failure, reply) => see(reply)',
-    '({ id }, latency, failure, reply) => see(reply)',
-    '(server, latency, failure = {}, reply) => see(reply)',
-    '(server, ...rest) => see(rest[2])',
-    '(server /* ) */, ...rest) => see(rest[2])',
-    'function (server) { see(arguments[3]) }',
-    '((...all) => see(all[3])).bind(undefined)',
-  ])('give the reply to ended: %s', (source) => {
+  it('give the reply to ended', () => {
     const seen: unknown[] = []
-    const ended: BalancingPolicy['ended'] = runInNewContext(`(${source})`, {
-      see: (reply: unknown) => seen.push(reply),
-    })
-    const policy = definePolicy(balancing, { start: () => ({ choose: ([first]) => first!, ended: ended! }) })
+    const ended: BalancingPolicy['ended'] = (...all) => void seen.push(all[3])
+    const policy = definePolicy(balancing, { start: () => ({ choose: ([first]) => first!, ended }) })
     const { sim, other } = twoBefore({ policy })
     sim.begin(other.call(new Job(0, 0)), undefined)
     sim.run()

@@ -178,8 +178,8 @@ export class Rotation {
   private keepsNoState(): boolean {
     const { p, among } = this
     const isUniform = p.weights.length === 1 && p.backups === 0 && p.slowStart === 0
-    const counts = p.load === 'own-calls' || Math.min(p.maxConnections, p.maxFails, p.deviations) < Infinity
-    return isUniform && !counts && !among.members.some((service) => this.needsChannel(service))
+    const tracksCalls = p.load === 'own-calls' || Math.min(p.maxConnections, p.maxFails, p.deviations) < Infinity
+    return isUniform && !tracksCalls && !among.members.some((service) => this.needsChannel(service))
   }
 
   /** Before the run, balancers with the same services share their servers, so that a pair needs no object of its own. */

@@ -1,5 +1,4 @@
 import { portOf } from '../../framework/systems/calls/port.ts'
-import { argumentsSeenBy } from '../../framework/model/policy/start.ts'
 import type { Job } from '../../framework/systems/calls/job.ts'
 import { Occupied, type Service, type ShownWork } from '../../framework/systems/calls/service.ts'
 import { Path } from '../../framework/systems/calls/steps.ts'
@@ -68,7 +67,7 @@ export interface Policy extends Pick<BalancingPolicy, 'ended' | 'probed' | 'rece
   choose(servers: readonly Server[], job: Job): Server
   changed?(inRotation: readonly Server[], all: readonly Server[]): void
   dispatch?(server: Server, job: Job, call: PendingCall): void
-  /** Whether `ended` can see the reply, its fourth argument. */
+  /** Whether `ended` is given replies. */
   readonly readsReplies?: boolean
 }
 
@@ -192,7 +191,7 @@ export function throughViews({ choose, changed, dispatch, ended, probed, receive
     ...(changed && { changed: (inRotation, all) => changed(inRotation.map(viewOf), all.map(viewOf)) }),
     ...(dispatch && { dispatch: (server, job, call) => dispatch(viewOf(server), new JobView(job), call) }),
     ...(ended && {
-      readsReplies: argumentsSeenBy(ended) > 3,
+      readsReplies: true,
       ended: (server, latency, failure, reply) =>
         ended(viewOf(server as Server), latency, failure && { ...failure }, reply),
     }),

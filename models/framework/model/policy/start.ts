@@ -80,26 +80,9 @@ export function startPolicy<H extends Hooks, S>(
   const wrapped = present.map((name) => {
     const hook = hooks[name] as Hook
     const onlyReads = name === 'choose' && readers?.get(String(hook)) === true
-    const wrapper = guarded(boundPolicy, context, name, hook.bind(hooks), answers[name], onlyReads)
-    wrappedHooks.set(wrapper, hook)
-    return [name, wrapper]
+    return [name, guarded(boundPolicy, context, name, hook.bind(hooks), answers[name], onlyReads)]
   })
   return Object.fromEntries(wrapped) as H
-}
-
-/** The functions of users' policies, by their wrappers. */
-const wrappedHooks = new WeakMap<object, Hook>()
-
-/**
- * How many arguments a function of a user's policy can see. Infinity unless its parameters are a plain list, without
- * defaults or a rest. It must decide speed alone.
- * @param wrapper as `startPolicy` returns it
- */
-export function argumentsSeenBy(wrapper: object): number {
-  const hook = wrappedHooks.get(wrapper)
-  const source = String(hook)
-  const isPlain = /^[\w$\s]*\([\w$\s,:{}]*\)/.test(source) && !/\b(?:arguments|eval)\b|\[native code]/.test(source)
-  return isPlain ? hook!.length : Infinity
 }
 
 /**
