@@ -1,5 +1,5 @@
 import type { EventHandle, Law } from '../../../engine/index.ts'
-import type { Timer } from '../../algorithms/hosts/host-process.ts'
+import type { HostAlarm } from '../../algorithms/hosts/host-process.ts'
 import type { RequestClass } from '../../algorithms/clients/workload.ts'
 import type { Socket } from '../../framework/network/sending.ts'
 
@@ -25,7 +25,7 @@ export type RecordState = 'none' | 'in progress' | 'done'
 export interface Expiry {
   /** Undefined once no duplicate of the call can arrive any more. */
   call: Call | undefined
-  readonly alarm: Timer
+  readonly alarm: HostAlarm
 }
 
 /**
@@ -87,10 +87,10 @@ export class Call {
   over = false
 
   /** The time-out or back-off that is running; belongs to the client. */
-  timer: Timer | undefined = undefined
-  /** Timer of the hedged request; belongs to the client, valid while `hedges` is 0. */
+  timer: HostAlarm | undefined = undefined
+  /** HostAlarm of the hedged request; belongs to the client, valid while `hedges` is 0. */
   hedgeTimer: EventHandle | undefined = undefined
-  /** Timer that retransmits the reply; belongs to the server. */
+  /** HostAlarm that retransmits the reply; belongs to the server. */
   replyTimer: EventHandle | undefined = undefined
   /** The circuit breaker's token for the last request; belongs to the client. */
   pass = 0
@@ -116,8 +116,8 @@ export class Call {
   pending = 1
 
   // The alarms and the callback of its timers. Each is made when it is first needed, and kept when the object is reused.
-  timeOutAlarm: Timer | undefined = undefined
-  backoffAlarm: Timer | undefined = undefined
+  timeOutAlarm: HostAlarm | undefined = undefined
+  backoffAlarm: HostAlarm | undefined = undefined
   onHedge: (() => void) | undefined = undefined
 
   constructor(kind: RequestClass<Demands>) {

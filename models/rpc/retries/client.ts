@@ -1,6 +1,6 @@
 import { Order, type Simulation } from '../../../engine/index.ts'
 import { Breaker, Streak } from '../../algorithms/circuit-breaker/breaker.ts'
-import type { Clock, Processes, Timer } from '../../algorithms/hosts/host-process.ts'
+import type { Clock, Processes, HostAlarm } from '../../algorithms/hosts/host-process.ts'
 import { startBackoff } from '../../algorithms/retry/backoff.ts'
 import { RetryBudget } from '../../algorithms/retry/budget.ts'
 import { Drain } from '../../algorithms/retry/drain.ts'
@@ -149,7 +149,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
     route.sendRequest(call, call.requestSize, route.server.receiveRequest)
   }
 
-  function makeTimeOut(call: Call): Timer {
+  function makeTimeOut(call: Call): HostAlarm {
     const action = timedOut.bind(undefined, call)
     return processes?.(call.host).alarm(action, Order.late) ?? timeOutLine.alarm(action)
   }

@@ -2,7 +2,7 @@ import { type EventHandle, type Lease, Resource, type Simulation } from '../../.
 import type { Remark } from '../../framework/metrics/remarks.ts'
 import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import { FreeList } from '../../framework/values/free-list.ts'
-import type { Clock, HostProcess, Timer } from '../../algorithms/hosts/host-process.ts'
+import type { Clock, HostProcess, HostAlarm } from '../../algorithms/hosts/host-process.ts'
 import type { Call, Caller, Expiry } from './call.ts'
 import { type Ledger, makeSlice } from './ledger.ts'
 import { semanticsOf, type Settings } from './parameters.ts'
@@ -39,7 +39,7 @@ interface Execution {
   uses: number
   isWaiting: boolean
   /** Set while it runs. */
-  readonly end: Omit<Timer, 'at'>
+  readonly end: Omit<HostAlarm, 'at'>
   readonly onTurn: () => void
   readonly onCrash: () => void
 }
