@@ -24,6 +24,11 @@ describe.each(['ladder', 'heap'] as const)('an alarm on the %s list', (eventList
     expect([rang, alarm.cancel(), sim.executed]).toEqual([[3], false, 1])
   })
 
+  it('is no handle for sim.cancel', () => {
+    const { sim, alarm } = setUp()
+    expect(() => sim.cancel(alarm as never)).toThrow('Cancel an alarm with alarm.cancel()')
+  })
+
   it('can be cancelled once', () => {
     const { sim, alarm, rang } = setUp()
     alarm.after(1)

@@ -85,6 +85,7 @@ it.each([
 
 it.each([
   ['arrivals(sim, { times: [1] }, () => job())', 'this generator is made and never run. Start it with sim.spawn'],
+  ['sim.alarm(job).after(1)', 'this callback is a generator function'],
   ['arrivals(sim, { times: [1] }, job)', 'this callback is a generator function'],
   ['sim.schedule(1, () => server.serve(1))', 'this wait is made and never run'],
   ['sim.schedule(1, async () => { await sim.delay(1) })', 'await does not wait in simulated time'],

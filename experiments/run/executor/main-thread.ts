@@ -16,7 +16,7 @@ import { EndedEarly } from '../../../models/framework/model/simulate.ts'
 import { type FileContent, takeFiles } from '../../../models/framework/parameters/data/input-texts.ts'
 import { hasOwnFiles, isDebugged } from '../../../models/framework/user-code/import-program.ts'
 import { failureOf, modelOf, stretchesOf } from './execute-run.ts'
-import { memoryForecast, memoryLimit } from './memory-meter.ts'
+import { collectGarbage, memoryForecast, memoryLimit } from './memory-meter.ts'
 import { RunClock } from './run-clock.ts'
 import { clock, type Listener, watched } from './run-watch.ts'
 import { notingUnseeded } from './unseeded.ts'
@@ -74,6 +74,8 @@ export class MainThread {
       do await setImmediate()
       while (!this.#takeTurn(runs))
     }
+    // The worker is about to need the memory of the run that was given up.
+    if (this.isRetired && models !== undefined) collectGarbage()
     this.isBusy = false
     return { ...result, elapsed: this.elapsed }
   }

@@ -58,7 +58,8 @@ function bytesInUse(): number {
 
 let collect: (() => void) | undefined
 
-function collectGarbage(): void {
+/** Frees the unused memory of this thread at once. */
+export function collectGarbage(): void {
   if (collect === undefined) {
     setFlagsFromString('--expose-gc')
     collect = runInNewContext('gc') as () => void

@@ -22,7 +22,7 @@ import { isCopiedLibrary } from '../model/program.ts'
 export const checksVariable = '__meanwhileChecks'
 
 /** Functions of the engine and of lists that call a callback and ignore its result. */
-const ignoreResults = new Set(['arrivals', 'schedule', 'scheduleAt', 'after', 'every', 'forEach'])
+const ignoreResults = new Set(['arrivals', 'schedule', 'scheduleAt', 'alarm', 'after', 'every', 'forEach'])
 /** These methods of a node run what their callback returns. */
 const timersOfNodes = new Set(['arrivals', 'after', 'every'])
 const takeTimes = new Set(['delay', 'schedule', 'within', 'exponential'])

@@ -88,9 +88,9 @@ export class Call {
 
   /** The time-out or back-off that is running; belongs to the client. */
   timer: HostAlarm | undefined = undefined
-  /** HostAlarm of the hedged request; belongs to the client, valid while `hedges` is 0. */
+  /** Alarm of the hedged request; belongs to the client, valid while `hedges` is 0. */
   hedgeTimer: EventHandle | undefined = undefined
-  /** HostAlarm that retransmits the reply; belongs to the server. */
+  /** Alarm that retransmits the reply; belongs to the server. */
   replyTimer: EventHandle | undefined = undefined
   /** The circuit breaker's token for the last request; belongs to the client. */
   pass = 0
