@@ -84,6 +84,7 @@ describe('a table as people save it', () => {
     '\nMeasured in May,,\n,,\na,b,c\n1,2,3\n',
     'Load test, 5 Jan\nby the team\n\na,b,c\n1,2,3\n',
     '"Load test; May, June"\r\na\tb\tc\r\n1\t2\t3\r\n',
+    'Load test, 5 Jan, Berlin\n\na,b,c\n1,2,3\n',
     'sep=;\nMay, June, July\na;b;c\n1;2;3\n',
   ])('skips the title in %j, and keeps the numbers of the lines', (text) => {
     const rows = tableRows(text, fail)

@@ -68,16 +68,17 @@ function withoutTitle(text: string, from: number, comments = false): string {
   const lines = text.split('\n', titleLines)
   const isFilled = (line: string): boolean => /[^\s,;"]/.test(line) && !(comments && /^\s*#/.test(line))
   const filled = lines.flatMap((line, i) => (i >= from && isFilled(line) ? { line, i } : []))
-  const header = filled.find(({ line }, k) => {
+  const header = filled.find(({ line, i }, k) => {
     const above = filled.slice(0, k).map((one) => one.line)
-    return k > 0 && isTitle(above, line, filled[k + 1]?.line ?? '')
+    return k > 0 && isTitle(above, line, filled[k + 1]?.line ?? '', filled[k - 1]!.i < i - 1)
   })
   if (header === undefined) return text
   const title = lines.slice(0, header.i)
   return title.map((line, i) => (i < from ? line : '')).join('\n') + text.slice(title.join('\n').length)
 }
 
-function isTitle(lines: readonly string[], header: string, firstRow: string): boolean {
+/** @param isApart whether an empty line is between them and the header */
+function isTitle(lines: readonly string[], header: string, firstRow: string, isApart: boolean): boolean {
   const separator = separatorOf(header, firstRow)
   const cellsOf = (line: string): string[] =>
     line
@@ -87,8 +88,9 @@ function isTitle(lines: readonly string[], header: string, firstRow: string): bo
       .filter(Boolean)
   const names = cellsOf(header)
   if (names.length < 2 || !firstRow.includes(separator) || names.some((name) => noName.test(name))) return false
+  const isSetOff = isApart && cellsOf(firstRow).some((cell) => noName.test(cell))
   const isProse = (line: string): boolean =>
-    line.includes(', ') && !header.includes(', ') && cellsOf(line).length < names.length
+    line.includes(', ') && !header.includes(', ') && (isSetOff || cellsOf(line).length < names.length)
   return lines.every((line) => !line.startsWith('```') && (cellsOf(line).length === 1 || isProse(line)))
 }
 

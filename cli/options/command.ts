@@ -13,6 +13,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   '--horizon': ['duration', 'length', 'time'],
   '--out': ['output', 'dir', 'outdir', 'out-dir', 'folder'],
   '--csv-file': ['csv'],
+  '--metric': ['measure'],
   '--plan': ['dry-run'],
   '--fresh': ['clean', 'overwrite', 'restart'],
 }

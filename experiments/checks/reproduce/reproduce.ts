@@ -25,6 +25,7 @@ import { savedTables } from '../../run/store/tables-of-study.ts'
 import { runCodeHash } from '../../run/store/code-hash.ts'
 import { sampleOf, type SampleSize } from '../../study/design/sample.ts'
 import { chartSource } from '../../../analysis/chart/check-chart.ts'
+import { needsUpgrade } from '../../../analysis/stored-text.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { summarise, type SummaryRow } from '../../../analysis/summary.ts'
 import type { DesignPoint } from '../../study/design/plan.ts'
@@ -298,7 +299,8 @@ export async function redraw(results: string, manifest: Manifest): Promise<Redra
   await drawCharts({ folder: scratch.path, manifest }, { ids, formats })
   const before = join(results, 'charts')
   const after = join(scratch.path, 'charts')
-  return ids.map((id) => compareFiles(id, ids, before, after, manifest.version === packageVersion()))
+  const isSameVersion = manifest.version === packageVersion() && !needsUpgrade(results)
+  return ids.map((id) => compareFiles(id, ids, before, after, isSameVersion))
 }
 
 function compareFiles(

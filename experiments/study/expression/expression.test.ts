@@ -60,6 +60,7 @@ describe('an expression', () => {
     const holds = (text: string, room: number | string): unknown => parseExpression(text, ['room']).evaluate({ room })
     expect(['unlimited', 3, 5].map((room) => holds('room >= 4', room))).toEqual([true, false, true])
     expect(['unlimited', 3].map((room) => holds("room == 3 or room == 'unlimited'", room))).toEqual([true, true])
+    expect(['unlimited', 3].map((room) => holds('room == unlimited', room))).toEqual([true, false])
     expect(holds('room != 3', 'unlimited')).toBe(true)
   })
 

@@ -124,6 +124,7 @@ export function compile(tree: Tree, scope: Names): Run {
 
 function named({ token: { text, at } }: Tree, { names }: Names): Run {
   if (names.includes(text)) return (scope) => scope[text]!
+  if (text === 'unlimited') return () => text
   if (Object.hasOwn(functions, text))
     throw new ExpressionProblem(`"${text}" is a function; it is called as ${text}(...)`, at)
   throw new UnknownName(text, names, at)

@@ -22,6 +22,7 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   'rate-limiter.burst': ['limitForPeriod', 'initialLimit'],
   'rate-limiter.period': ['limitRefreshPeriod'],
   'rate-limiter.wait': ['timeoutDuration'],
+  closed: ['serial'],
   requestsPerMinute: ['rpm'],
   tokensPerMinute: ['tpm'],
   inputTokensPerMinute: ['itpm'],
