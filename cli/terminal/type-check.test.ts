@@ -117,7 +117,7 @@ describe('a tsconfig.json', () => {
     symlinkSync(packageRoot, at('node_modules/meanwhile'), 'junction')
     write(
       'tsconfig.json',
-      '{ "extends": "./base", "compilerOptions": { "module": "nodenext", "types": ["meanwhile/strict"] } }',
+      '{ "extends": "./base", "compilerOptions": { "module": "nodenext", "types": ["meanwhile/analysis"] } }',
     )
     write('base.json', '{ "compilerOptions": { "strict": false, "composite": true } }')
     write('globals.d.ts', 'declare const limit: number')

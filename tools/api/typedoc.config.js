@@ -4,9 +4,8 @@ import { fileURLToPath } from 'node:url'
 const inRoot = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url))
 const { exports } = JSON.parse(readFileSync(inRoot('package.json'), 'utf8'))
 // What the package exports, as the build has declared it. Each bundled model is described by its README.
-// The entry `meanwhile/strict` exports no names.
 const entryPoints = Object.values(exports).flatMap(({ types }) =>
-  types === undefined || types.includes('*') || types.endsWith('/bundled-models.d.ts') ? [] : inRoot(types),
+  types === undefined || types.includes('*') ? [] : inRoot(types),
 )
 
 export default {
