@@ -4,13 +4,17 @@ import { basename, dirname, join } from 'node:path'
 import { writeWholeFile } from './atomic-file.ts'
 import { AnalysisError, fileError } from './errors.ts'
 import { readManifest, writeManifest } from './manifest.ts'
+import type { StudyDescription } from './record.ts'
 import { textOfFile } from './text-of-file.ts'
 import { needsUpgrade, upgradedFiles, upgradedText } from './upgrade/folder.ts'
 
 export { needsUpgrade }
 
-/** @throws AnalysisError when the file cannot be read */
-export function storedText(path: string): string {
+/**
+ * @param study that of a `runs.csv`
+ * @throws AnalysisError when the file cannot be read
+ */
+export function storedText(path: string, study?: StudyDescription): string {
   let bytes: Buffer
   try {
     bytes = readFileSync(path)
@@ -18,7 +22,7 @@ export function storedText(path: string): string {
     throw fileError(`Cannot read ${path}`, cause)
   }
   const text = textOfFile(bytes, (line, problem) => new AnalysisError(`${path}, line ${line}: ${problem}.`))
-  return upgradedText(dirname(path), basename(path), text)
+  return upgradedText(dirname(path), basename(path), text, study)
 }
 
 /** Stores the tables and the manifest of a folder as they are read. To be called before only some of them are replaced. */
@@ -26,7 +30,7 @@ export function storeAsRead(folder: string): void {
   if (!needsUpgrade(folder)) return
   const manifest = readManifest(folder)
   const paths = upgradedFiles.map((name) => join(folder, name)).filter(existsSync)
-  const texts = paths.map(storedText)
+  const texts = paths.map((path) => storedText(path))
   for (const [i, path] of paths.entries()) writeWholeFile(path, texts[i]!)
   writeManifest(folder, manifest)
 }

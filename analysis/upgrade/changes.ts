@@ -40,31 +40,57 @@ const onceFree: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Also as a study has it, with a unit. */
-const isZero = (value: PlainValue): boolean => /^0(\.0*)? ?[a-zµ/]*$/i.test(String(value))
+const isZero = (value: unknown): boolean => /^0(\.0*)? ?[a-zµ/]*$/i.test(String(value))
 
 function presentValue(model: string, name: string, stored: PlainValue, others: Values): PlainValue {
   if (isZero(stored) && zeroMeantUnlimited[model]?.includes(name)) return 'unlimited'
   if (model === 'rpc/retries') return name === 'load' && stored === 'serial' ? 'closed' : stored
   if (model === 'servers/organisation') {
     if (name === 'load' && stored === 'auto') return isZero(others['clients'] ?? 0) ? 'open' : 'closed'
-    return ['backlog', 'threadLimit'].includes(name) && stored === 1e6 ? 'unlimited' : stored
+    return ['backlog', 'threadLimit'].includes(name) && Number(stored) === 1e6 ? 'unlimited' : stored
   }
-  if (!/^(system|parts)\//.test(model)) return stored
-  if (/(^|\.)backoffCap$/.test(name) && isZero(stored)) return 'unlimited'
-  return /(^|\.)policy$/.test(name) && stored === 'weighted' ? 'round-robin' : stored
+  return stored
 }
 
-/**
- * @param own the study's own factors and metrics. One whose name the model has now gets a prefix: `ownLoad`
- */
-export function changesOf(model: string, own: readonly string[] = []): Changes {
+/** By kind of part, the parameters of which a value has changed. */
+const changedInKind: Readonly<Record<string, readonly string[]>> = {
+  retry: ['backoffCap'],
+  queue: ['backoffCap'],
+  balancer: ['policy'],
+  service: ['backoffCap', 'policy'],
+}
+
+/** @param kind that of the part; undefined if it is not known, and so taken for a bundled one */
+export function valueInPart<T>(kind: string | undefined, name: string, stored: T): T | string {
+  if (kind !== undefined && !changedInKind[kind]?.includes(name)) return stored
+  if (name === 'backoffCap' && isZero(stored)) return 'unlimited'
+  return name === 'policy' && stored === 'weighted' ? 'round-robin' : stored
+}
+
+export const isOnceFree = (model: string, name: string): boolean => onceFree[model]?.includes(name) ?? false
+
+/** What a study adds to its model. */
+interface Additions {
+  /** Its own factors and metrics. One whose name the model has now gets a prefix: `ownLoad`. */
+  readonly own?: readonly string[] | undefined
+  /** Further parameters in which 0 meant no limit. */
+  readonly limits?: readonly string[]
+  readonly parts?: readonly { readonly name: string; readonly kind: string }[] | undefined
+}
+
+export function changesOf(model: string, { own = [], limits = [], parts = [] }: Additions = {}): Changes {
   const names = formerNames[model] ?? {}
   const taken = [...Object.values(names), ...(onceFree[model] ?? [])]
   const ownName = (name: string): string =>
     taken.includes(name) ? `own${name[0]!.toUpperCase()}${name.slice(1)}` : name
   return {
     name: (stored) => (own.includes(stored) ? ownName(stored) : (presentName(names, stored) ?? stored)),
-    value: (name, stored, others) => presentValue(model, name, stored, others),
+    value(name, stored, others) {
+      if (limits.includes(name) && isZero(stored)) return 'unlimited'
+      if (!/^(system|parts)\//.test(model)) return presentValue(model, name, stored, others)
+      const kind = parts.find((part) => name.startsWith(`${part.name}.`))?.kind
+      return valueInPart(kind, name.split('.').at(-1)!, stored)
+    },
     implied: model === 'servers/organisation' ? ['load'] : [],
   }
 }
@@ -112,6 +138,7 @@ export function upgraded<T>(part: T, changes: Changes, others: Values = {}, key 
     return (typeof value === 'string' && !otherTexts.test(key) ? withPresentNames(value, changes) : value) as T
   }
   if (typeof part !== 'object' || part === null) return part
+  if ('part' in part && typeof part.part === 'string' && !Object.hasOwn(changedInKind, part.part)) return part
   // A chart of a distribution names the observations of a percentile.
   const isOfLatency =
     'kind' in part && /^(c?cdf|histogram)$/.test(String(part.kind)) && changes.name('p99Response') === 'p99Latency'
@@ -123,4 +150,13 @@ export function upgraded<T>(part: T, changes: Changes, others: Values = {}, key 
       return [present, isObserved ? 'latency' : upgraded(value, changes, others, present)] as const
     })
   return Object.fromEntries(distinct(entries, ([name]) => name)) as T
+}
+
+/** Names and values that this release has too, with another meaning. */
+const inBoth = /^(goodput|backlog|threadLimit)$/
+
+/** Whether a run in a table has a name or a value that only release 1 has. */
+export function isOlderRow(model: string, row: Values): boolean {
+  const present = upgradedValues(row, changesOf(model))
+  return Object.keys(row).some((name) => !inBoth.test(name) && present[name] !== row[name])
 }

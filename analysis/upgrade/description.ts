@@ -4,14 +4,12 @@ import type { MetricDescription, PlainValue, StudyDescription } from '../record.
 import { type Changes, changesOf, distinct, upgraded, upgradedValues, type Values } from './changes.ts'
 
 /** The changes that apply to the tables of a study. */
-export function changesOfStudy({ model, free = [], metrics, variants }: StudyDescription): Changes {
+export function changesOfStudy({ model, free = [], factors, metrics, parts, variants }: StudyDescription): Changes {
   if (variants !== undefined) return joinedChanges(variants)
   // `meanLatency: meanResponse` was only another name, and is now the metric itself.
   const own = metrics.filter(({ name, derived }) => derived && changesOf(model).name(derived.expression) !== name)
-  return changesOf(
-    model,
-    [...free, ...own].map(({ name }) => name),
-  )
+  const limits = factors.filter((factor) => 'zeroIsUnlimited' in factor).map(({ name }) => name)
+  return changesOf(model, { own: [...free, ...own].map(({ name }) => name), limits, parts })
 }
 
 /** Variants share columns, so a name changes only if all variants that have it agree. */

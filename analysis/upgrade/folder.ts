@@ -4,8 +4,8 @@
  *
  * `changes.ts` lists the changes of each model. This file applies them to a results folder: to its manifest by
  * `description.ts`, and to its tables by `tables.ts`. Design points get the ids that their parameters have now; the ids
- * of runs in a table stay as they are written. `sources.ts` has the records of journals, saved studies and the programs
- * of systems. `unlisted-results.ts` recognises the files of folders that have no list of them.
+ * of runs in a table stay as they are written. `sources.ts` has the records of journals and the programs of systems,
+ * and `study.ts` the saved studies. `unlisted-results.ts` recognises the files of folders that have no list of them.
  *
  * `releases/` has a results folder of each release, which `cli/commands/results/releases.long.test.ts` opens.
  * @module
@@ -18,9 +18,9 @@ import { groupBy } from '../group-by.ts'
 import { fromJson, toJson } from '../json.ts'
 import { pointId } from '../point-id.ts'
 import type { StudyDescription } from '../record.ts'
-import { upgradedPoint, upgradedValues, type Values } from './changes.ts'
+import { isOlderRow, upgradedPoint, upgradedValues, type Values } from './changes.ts'
 import { changesOfStudy, upgradedDescription } from './description.ts'
-import { rowsOf, upgradedTable, valuesIn } from './tables.ts'
+import { rowsOf, upgradedRuns, upgradedTable, valuesIn } from './tables.ts'
 
 /** The format of the manifests of release 1. */
 export const olderSchema = 'meanwhile/manifest@1'
@@ -33,15 +33,26 @@ interface Stored {
   readonly failures: readonly { readonly parameters: Values }[]
 }
 
-/** The manifest of a folder as it is stored; undefined unless it is one of release 1. */
-function olderManifestIn(folder: string): Stored | undefined {
+/** The manifest of a folder as it is stored; undefined unless it has this schema. */
+function olderManifestIn(folder: string, schema = olderSchema): Stored | undefined {
   try {
     const text = readFileSync(join(folder, 'manifest.json'), 'utf8')
-    return text.includes(olderSchema) ? (fromJson(text) as Stored) : undefined
+    return text.includes(schema) ? (fromJson(text) as Stored) : undefined
   } catch {
     // `readManifest` says what is wrong with it.
     return undefined
   }
+}
+
+/** The parts of the system whose results are in a folder, of any release. */
+export const partsIn = (folder: string): StudyDescription['parts'] =>
+  olderManifestIn(folder, 'meanwhile/manifest@')?.study.parts
+
+/** Whether a folder has the `runs.csv` that the explorer of release 1 saves, without a manifest. */
+export function isOfOlderExplorer(folder: string): boolean {
+  const rows = existsSync(join(folder, 'manifest.json')) ? [] : rowsIn(folder, 'runs.csv')
+  const points = groupBy(rows, ({ point }) => point)
+  return [...points.values()].some(([row]) => isOlderRow(row!['model'] ?? '', row!))
 }
 
 /** The rows of a table; none if it is missing or damaged, which its own reader reports. */
@@ -148,9 +159,11 @@ export const upgradedFiles: readonly string[] = [
 
 /**
  * The text of a file in a results folder, as this release would have written it.
+ * @param study that of a `runs.csv`, for a folder without a manifest
  * @throws AnalysisError when a table of release 1 is cut off
  */
-export function upgradedText(folder: string, name: string, text: string): string {
+export function upgradedText(folder: string, name: string, text: string, study?: StudyDescription): string {
+  if (name === 'runs.csv' && isOfOlderExplorer(folder)) return upgradedRuns(text, join(folder, name), study)
   const stored = upgradedFiles.includes(name) ? olderManifestIn(folder) : undefined
   if (stored === undefined || !isAffected(stored)) return text
   const isTable = name.endsWith('.csv')

@@ -1,12 +1,16 @@
-/** What release 1 has stored beside the tables: the records of journals, saved studies and the programs of systems. */
+/** What release 1 has stored beside the tables: the records of journals and the programs of systems. */
 import type { Settings } from '../command-line.ts'
-import type { RunRecord } from '../record.ts'
-import { changesOf, upgraded, upgradedPoint, type Values } from './changes.ts'
+import { AnalysisError } from '../errors.ts'
+import type { RunRecord, StudyDescription } from '../record.ts'
+import { changesOf, upgraded, upgradedPoint, valueInPart } from './changes.ts'
 
-/** Its ids stay as they are written: the present ones depend on the study that reads it. */
-export function upgradedRecord({ parameters, ...stored }: RunRecord): RunRecord {
+/**
+ * Its ids stay as they are written: the present ones depend on the study that reads it.
+ * @param parts those of its system, if they are known
+ */
+export function upgradedRecord({ parameters, ...stored }: RunRecord, parts?: StudyDescription['parts']): RunRecord {
   const own = stored.free?.map(({ name }) => name)
-  const changes = changesOf(stored.model, own)
+  const changes = changesOf(stored.model, { own, parts })
   // An own factor may have had the name of a metric of the model, which keeps it.
   const record = upgraded(stored, changesOf(stored.model))
   return {
@@ -23,25 +27,22 @@ export function upgradedHeader<H extends { readonly model?: string; readonly set
   return header.set === undefined ? header : { ...header, set: upgraded(header.set, changesOf(header.model ?? '')) }
 }
 
-interface Content {
-  readonly model?: string
-  readonly fix?: Values
-  readonly variants?: Readonly<Record<string, Content | null>>
-}
+/** A part in the program of a system. */
+const partInProgram = /^ {4}\S.*\{\n(?: {6}.*\n)+/gm
 
-/** The content of a saved `study.yaml`. */
-export function upgradedStudy(content: Content, model = content.model ?? 'system/'): Content {
-  const variants = Object.entries(content.variants ?? {}).map(
-    ([name, variant]) => [name, variant && upgradedStudy(variant, variant.model ?? model)] as const,
-  )
-  return {
-    ...upgraded(content, changesOf(model), content.fix),
-    ...(content.variants && { variants: Object.fromEntries(variants) }),
-  }
-}
-
-/** The program of a system. This release refuses both values, so its own programs stay as they are. */
+/** The program of a system. The bundled parts of this release refuse the changed values, so its programs stay as they are. */
 export const upgradedProgram = (text: string): string =>
-  text
-    .replaceAll(/(?<="(?:\w+\.)?backoffCap": ?)0(?![.\d])/g, '"unlimited"')
-    .replaceAll(/(?<="(?:\w+\.)?policy": ?)"weighted"/g, '"round-robin"')
+  text.replaceAll(partInProgram, (part) => {
+    const kind = /^ {6}"part": "(.*)"/m.exec(part)?.[1] ?? ''
+    return part.replaceAll(/^( {6}"(\w+)": )(0|"\w+")(?=,?$)/gm, (_, start: string, name: string, value: string) =>
+      start.concat(JSON.stringify(valueInPart(kind, name, JSON.parse(value) as unknown))),
+    )
+  })
+
+/** @throws AnalysisError for a saved program in which 0 means no limit: only its author can tell what Infinity would do */
+export function refuseOlderLimits(folder: string, program: string): void {
+  if (/\bunlimited: 0\b/.test(program))
+    throw new AnalysisError(
+      `The code that is saved in ${folder} has a parameter with "unlimited: 0", so only release 1 can repeat these runs. In your source, write "unlimited: true", which gives Infinity in place of 0, and sweep again.`,
+    )
+}

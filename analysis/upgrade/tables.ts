@@ -1,9 +1,11 @@
 /** The tables of release 1. */
+import { basename } from 'node:path'
 import { csvLines, plainValue } from '../csv/csv-lines.ts'
 import { csvText } from '../csv/csv-text.ts'
 import { runColumns } from '../csv/run-row.ts'
+import { pointId } from '../point-id.ts'
 import type { StudyDescription } from '../record.ts'
-import { distinct, upgradedPoint, type Values, withPresentNames } from './changes.ts'
+import { changesOf, distinct, upgradedPoint, upgradedValues, type Values, withPresentNames } from './changes.ts'
 import { changesOfStudy, upgradedDescription } from './description.ts'
 
 type Row = Readonly<Record<string, string>>
@@ -52,5 +54,31 @@ export function upgradedTable(text: string, file: string, study: StudyDescriptio
   const storedName = ({ metric, series }: Row): string => metric ?? series ?? ''
   const keyOf = (row: Row): string => `${row['variant']} ${present(storedName(row))}`
   const first = new Map(distinct(rows, keyOf).map((row) => [keyOf(row), storedName(row)]))
-  return csvText(columns, rows.filter((row) => first.get(keyOf(row)) === storedName(row)).map(cellsOf))
+  const kept = rows.filter((row) => first.get(keyOf(row)) === storedName(row))
+  return csvText(columns, (basename(file) === 'theory.csv' ? atLevels(kept, study, fixed) : kept).map(cellsOf))
+}
+
+/**
+ * A `runs.csv` without a manifest.
+ * @param study as it is read now. Without it, the ids of design points stay as they are written
+ */
+export function upgradedRuns(text: string, file: string, study?: StudyDescription): string {
+  const [, rows] = rowsOf(text, file)
+  const changes = changesOf(rows[0]!['model']!)
+  const present = rows
+    .map((row) => upgradedValues(row, changes) as Row)
+    .map((row) => (study ? { ...row, point: pointId(valuesIn(row, study), study.added) } : row))
+  return csvText(
+    Object.keys(present[0]!),
+    present.map((row) => Object.values(row)),
+  )
+}
+
+/** A curve has no points between the levels of a factor once one of them is a word. */
+function atLevels(rows: readonly Row[], study: StudyDescription, fixed: Values): Row[] {
+  const changes = changesOfStudy(study)
+  const changed = study.factors.filter(({ name, levels }) =>
+    levels.some((level) => changes.value(changes.name(name), level, fixed) !== level),
+  )
+  return rows.filter((row) => changed.every(({ name, levels }) => !row[name] || levels.map(String).includes(row[name])))
 }

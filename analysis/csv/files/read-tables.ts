@@ -30,7 +30,7 @@ export function readLines(path: string): TableRow[] {
  * @param study Description in the manifest beside the file.
  */
 export function readRecords(path: string, study: StudyDescription): RunRecord[] {
-  return parseRecords(storedText(path), path, study)
+  return parseRecords(storedText(path, study), path, study)
 }
 
 /**

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { unzipSync } from 'fflate'
+import { strFromU8, unzipSync } from 'fflate'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { readManifest } from '../../../analysis/manifest.ts'
@@ -95,6 +95,20 @@ it('resumes a sweep of 1.0.0 that was killed, and has no manifest', async () => 
   unpack('1.0.0')
   const resumed = await run('sweep half.yaml --out half --same-code --executor serial')
   expect(resumed.match(/reused from different code/g)).toHaveLength(2)
+})
+
+it('packs a saved study with the present names', async () => {
+  unpack('1.3.0')
+  await run('pack chord/study.yaml --out pack.zip')
+  const [, text] = Object.entries(unzipSync(readFileSync('pack.zip'))).find(([name]) => name.endsWith('/study.yaml'))!
+  expect(strFromU8(text)).toContain('arrivalRate: [1, 2]')
+})
+
+it('opens a study and its runs, as the explorer has saved them', async () => {
+  unpack('1.3.0')
+  for (const name of ['study.yaml', 'runs.csv']) cpSync(`chord/${name}`, `saved/${name}`)
+  await run('reproduce saved')
+  expect(await run('compare saved chord')).toMatch(/IDENTICAL/)
 })
 
 it('reads stored names and values as the present ones', () => {

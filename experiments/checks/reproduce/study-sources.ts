@@ -14,7 +14,8 @@ import { describeExtracts, usedData } from './used-data.ts'
 import { isModule } from '../../study/files/module.ts'
 import type { Study } from '../../study/study.ts'
 import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
-import { folderOfStudy } from '../../study/files/saved-study.ts'
+import { folderOfStudy, isOlderStudy } from '../../study/files/saved-study.ts'
+import { studyText } from '../../study/text/study-text.ts'
 
 /**
  * A study and the files that it reads, by their paths in a pack (an archive for reproducing the study). The files keep
@@ -43,12 +44,15 @@ export interface StudySources {
  */
 export async function sourcesOf(given: string, set: Settings = {}): Promise<StudySources> {
   const read = new Set<string>()
-  const { study, extracts, whole } = await usedData(await openStudy(given, read), set)
+  const opened = await openStudy(given, read)
+  const { study, extracts, whole } = await usedData(opened, set)
   // Only compiling a JavaScript study reveals its imports.
   if (isModule(study.file)) await compileModule(resolve(study.file), { inPlace: true, read })
   const studyFile = resolve(study.file)
   const folder = folderOfStudy(studyFile)
-  const written = textOfFile(readFileSync(studyFile), (_, problem) => new Error(problem))
+  const stored = textOfFile(readFileSync(studyFile), (_, problem) => new Error(problem))
+  // A pack has no `origin.json` to state a format.
+  const written = isOlderStudy(studyFile) ? studyText(opened.source.content as Record<string, unknown>) : stored
   const text = [written, ...Object.values(set)].join('\n')
   const others = [...new Set([...read, ...whole])]
     .sort()
@@ -65,8 +69,8 @@ export async function sourcesOf(given: string, set: Settings = {}): Promise<Stud
   const packed = (file: string): Uint8Array => {
     const isOfModule = isModule(studyFile) && isModule(file)
     if (file !== studyFile && !isOfModule) return bytesOf(file)
-    const before = file === studyFile ? written : readFileSync(file, 'utf8')
-    const after = isOfModule ? moduleForPack(before, credentials) : yamlForPack(before)
+    const before = file === studyFile ? stored : readFileSync(file, 'utf8')
+    const after = isOfModule ? moduleForPack(before, credentials) : yamlForPack(written)
     return after === before ? bytesOf(file) : strToU8(after)
   }
   const files = new Map([[name, packed(studyFile)], ...reached.map((file) => [inPack(file), packed(file)] as const)])

@@ -99,7 +99,7 @@ async function runsIn(folder: string, id: string, ofTables: Manifest | undefined
   const file = join(folder, 'runs.csv')
   if (manifest === undefined) return [...runs.values()]
   if (!existsSync(file)) return runs.size > 0 ? [...runs.values()] : await recordedIn(folder, manifest, isAsked)
-  const [header = '', ...rows] = storedText(file).split('\n')
+  const [header = '', ...rows] = storedText(file, manifest.study).split('\n')
   for (const row of rows) {
     const written = row.slice(0, row.indexOf(','))
     if (!isAsked(written) && !names.has(written)) continue

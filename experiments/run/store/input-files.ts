@@ -20,7 +20,7 @@ import { withFreeFactors } from '../../study/factors/free-factors.ts'
 import { withPoliciesOfRuns } from '../../inputs/user-model/policy-file.ts'
 import { registerModel } from '../../inputs/user-model/register-model.ts'
 import { withFieldsOf } from '../../../models/framework/model/fields.ts'
-import { upgradedProgram } from '../../../analysis/upgrade/sources.ts'
+import { refuseOlderLimits, upgradedProgram } from '../../../analysis/upgrade/sources.ts'
 
 /** Folder in results that keeps the files that parameters named, and a model from outside, so that every row can be made again. */
 export const inputsFolder = 'inputs'
@@ -81,6 +81,7 @@ export async function modelOfResults(results: string, of: Manifest | RunRecord):
   const values = existsSync(folder) ? readdirSync(folder) : []
   takeFiles(Object.fromEntries(values.map((value) => [value, savedInput(folder, value)])))
   const program = savedProgram(results, name)
+  if (program !== undefined) refuseOlderLimits(results, textOfValue(program)!)
   const policies = runs
     .flatMap(Object.entries)
     .flatMap(([key, value]) => (decidedByFile(key) && value !== unused ? String(value) : []))

@@ -1,12 +1,14 @@
 import { closeSync, constants, fdatasyncSync, fstatSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs'
 import { hostname } from 'node:os'
+import { dirname } from 'node:path'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { fileError, refuseNewerFormat } from '../../../analysis/errors.ts'
 import { fromJson, toJson } from '../../../analysis/json.ts'
-import type { RunRecord } from '../../../analysis/record.ts'
+import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { runId } from '../../study/design/run-id.ts'
 import type { RunCode } from './code-hash.ts'
 import { type IdRule, renaming } from './id-rule.ts'
+import { partsIn } from '../../../analysis/upgrade/folder.ts'
 import { upgradedHeader, upgradedRecord } from '../../../analysis/upgrade/sources.ts'
 
 /** Whose results a folder holds. */
@@ -74,6 +76,8 @@ export class JournalFile {
   #format = format
   /** The runs before this offset are in an earlier format, and pass through the migration. */
   #olderUntil = 0
+  /** What the migration needs to know of a system. */
+  #parts: StudyDescription['parts']
 
   private constructor(path: string, rule?: IdRule, fd?: number) {
     this.path = path
@@ -106,7 +110,7 @@ export class JournalFile {
       this.#end = offset + length + 1
       const isOlder = this.#format < format
       if (isOlder) this.#olderUntil = this.#end
-      const bytes = isOlder ? upgradedLine(stored) : stored
+      const bytes = isOlder ? upgradedLine(stored, this.#parts) : stored
       const mayMove = this.#rule?.moved !== undefined && (this.#rule.mayAllMove === true || bytes.includes('"free":['))
       const plain = mayMove || this.#asksForNames || this.#idOf !== undefined ? undefined : plainRun(bytes)
       if (plain !== undefined) {
@@ -117,6 +121,7 @@ export class JournalFile {
       if (offset === 0) {
         refuseNewerFormat(this.path, data?.['journal'], format)
         this.#enterFormat(Number(data?.['journal'] ?? format))
+        if (this.#format < format) this.#parts = partsIn(dirname(this.path))
         const identity = data as Partial<JournalIdentity> | undefined
         yield { kind: 'header', identity: identity && this.#format < format ? upgradedHeader(identity) : identity }
       } else if (typeof data?.['journal'] === 'number') {
@@ -209,7 +214,7 @@ export class JournalFile {
     } finally {
       if (this.#fd === undefined) closeSync(fd)
     }
-    return decodeRecord(offset < this.#olderUntil ? upgradedLine(buffer) : buffer)
+    return decodeRecord(offset < this.#olderUntil ? upgradedLine(buffer, this.#parts) : buffer)
   }
 
   /** Waits until all that was appended is on the disk. */
@@ -265,9 +270,9 @@ export function uniqueName(): string {
 }
 
 /** A line of an earlier format, as it would be written now. */
-function upgradedLine(line: Buffer): Buffer {
+function upgradedLine(line: Buffer, parts: StudyDescription['parts']): Buffer {
   const isRun = tryParse(line.toString())?.['parameters'] !== undefined
-  return isRun ? Buffer.from(toJson(upgradedRecord(decodeRecord(line)), 0)) : line
+  return isRun ? Buffer.from(toJson(upgradedRecord(decodeRecord(line), parts), 0)) : line
 }
 
 export function decodeRecord(line: Buffer): RunRecord {

@@ -51,11 +51,12 @@ export function withStoredIds<S extends Study>(study: S, out: string | undefined
 export function withTableIds<S extends Study>(study: S, columns: readonly string[]): S {
   const { model, description } = study
   const then = named(study, orNothing({ ...description.added, ...missingParameters(model, columns) }))
-  const isThere = ({ name }: { readonly name: string }): boolean => columns.includes(name)
+  const inTable = <Q extends { readonly name: string }>(all: readonly Q[]): Q[] =>
+    [...new Set(columns)].flatMap((column) => all.filter(({ name }) => name === column))
   const { parameters, metrics } = then.description
   return {
     ...then,
-    description: { ...then.description, parameters: parameters.filter(isThere), metrics: metrics.filter(isThere) },
+    description: { ...then.description, parameters: inTable(parameters), metrics: inTable(metrics) },
   }
 }
 

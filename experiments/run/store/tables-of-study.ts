@@ -4,8 +4,9 @@ import { commandLine } from '../../../analysis/command-line.ts'
 import { readLines, readRecords } from '../../../analysis/csv/files/read-tables.ts'
 import { buildManifest, hasManifest, type Results } from '../../../analysis/manifest.ts'
 import { packageVersion } from '../../../models/framework/package-root.ts'
-import { parseStudy } from '../../study/files/load-study.ts'
-import { readTextFile } from '../../study/files/library.ts'
+import { isOfOlderExplorer } from '../../../analysis/upgrade/folder.ts'
+import { openStudy, upgradedSource } from '../../study/files/load-study.ts'
+import { readStudy } from '../../study/study.ts'
 import { withTableIds } from './stored-ids.ts'
 
 /**
@@ -24,7 +25,10 @@ export async function savedTables(folder: string): Promise<Results | undefined> 
   const called = first?.cells[header!.cells.indexOf('study')]
   if (called === undefined) return undefined
   const file = join(folder, name)
-  const study = withTableIds(await parseStudy({ name: called, file }, readTextFile(file, 'study ')), header!.cells)
+  const { source, library } = await openStudy(file)
+  const remedy = 'Apply the upgrade steps of the changelog to this file, and sweep it'
+  const present = isOfOlderExplorer(folder) ? upgradedSource(source, remedy) : source
+  const study = withTableIds(await readStudy(called, present, library), header!.cells)
   const { description } = study
   const records = readRecords(runs, description)
   const command = commandLine(['meanwhile', 'sweep', file])

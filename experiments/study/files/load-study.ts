@@ -15,11 +15,11 @@ import { withSettings } from '../text/with-settings.ts'
 import { findStudy, type StudyFile } from './bundled.ts'
 import { onDisk, readTextFile } from './library.ts'
 import { isModule, readModule } from './module.ts'
-import { folderOfStudy, isOlderStudy, originOf, savedStudyName, type StudyToSave } from './saved-study.ts'
+import { folderOfStudy, isOlderStudy, originName, originOf, savedStudyName, type StudyToSave } from './saved-study.ts'
 import { StudyError } from '../text/study-error.ts'
 import { chosenVariant, hasVariants } from '../variants/overlay.ts'
 import type { VariantStudy } from '../variants/read-variants.ts'
-import { upgradedStudy } from '../../../analysis/upgrade/sources.ts'
+import { upgradedStudy } from '../../../analysis/upgrade/study.ts'
 import { changedSource } from '../text/place.ts'
 
 /**
@@ -88,7 +88,19 @@ export async function openStudy(nameOrFile: string, read?: FilesRead, libraryIn 
   if (isModule(file)) return { name, source: await readModule(file, text, read), library }
   const source = new StudyText(file, text)
   if (!isOlderStudy(file)) return { name, source, library }
-  return { name, source: changedSource(source, { content: upgradedStudy(source.content as object) }), library }
+  const remedy = `Apply the upgrade steps of the changelog to this file, then add "format": 2 to the ${originName} beside it`
+  return { name, source: upgradedSource(source, remedy), library }
+}
+
+/**
+ * A study that an earlier release has saved with its results, as this one would have written it.
+ * @throws {StudyError} with the remedy, if its meaning is in doubt
+ */
+export function upgradedSource(source: StudySource, remedy: string): StudySource {
+  const content = upgradedStudy(source.content as Record<string, unknown>, dirname(source.file), (path, problem) =>
+    source.error(path, `release 1 has saved this study, and ${problem}. ${remedy}`, 'key'),
+  )
+  return changedSource(source, { content })
 }
 
 /** Reads a study as it will be read once it is saved in a results folder. */
