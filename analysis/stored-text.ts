@@ -11,10 +11,10 @@ import { needsUpgrade, upgradedFiles, upgradedText } from './upgrade/folder.ts'
 export { needsUpgrade }
 
 /**
- * @param study that of a `runs.csv`
+ * @param study that of a table
  * @throws AnalysisError when the file cannot be read
  */
-export function storedText(path: string, study?: StudyDescription): string {
+export function storedText(path: string, study?: Partial<StudyDescription>): string {
   let bytes: Buffer
   try {
     bytes = readFileSync(path)

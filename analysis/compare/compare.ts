@@ -115,7 +115,7 @@ export function compareRuns(a: Side, b: Side, asked: CompareOptions = {}): Compa
   const metrics = options.metrics === undefined ? byDefault : all.filter(({ name }) => wanted.includes(name))
   const findingsOf = (some: readonly MetricDescription[]): Found[] =>
     points.flatMap((point) =>
-      asDefinedAt(point, b.study, some).map((metric) => ({
+      asDefinedAt(point, a.study, b.study, some).map((metric) => ({
         point,
         metric,
         finding: compareMetric(metric, point.a, point.b, marginOf(metric.name), oneSided && directionOf(metric)),
@@ -164,9 +164,10 @@ export function compareRuns(a: Side, b: Side, asked: CompareOptions = {}): Compa
   return { a: a.name, b: b.name, differences, comparisons, unjudged, verdict, ...fingerprints(points), remarks, notes }
 }
 
-/** Some metrics as the variant of a design point computes them, without those that it has on neither side. */
+/** Some metrics as the variant of a design point computes them, without those that it does not have in A. */
 function asDefinedAt(
   { a, b }: MatchedPoint,
+  before: StudyDescription,
   study: StudyDescription,
   some: readonly MetricDescription[],
 ): readonly MetricDescription[] {
@@ -174,8 +175,10 @@ function asDefinedAt(
   const pointMetrics = metricsAt(study, b[0]!.parameters)
   return some.flatMap((metric) => {
     const defined = pointMetrics.find(({ name }) => name === metric.name)
-    if (defined !== undefined) return { ...defined, ...(metric.best && { best: metric.best }) }
-    return a.some(({ responses }) => responses[metric.name] !== null) ? metric : []
+    const hasValue = a.some(({ responses }) => responses[metric.name] !== null)
+    if (defined === undefined) return hasValue ? metric : []
+    const isNew = !hasValue && metricsAt(before, a[0]!.parameters).every(({ name }) => name !== metric.name)
+    return isNew ? [] : { ...defined, ...(metric.best && { best: metric.best }) }
   })
 }
 

@@ -99,6 +99,16 @@ export function changesOf(model: string, { own = [], limits = [], parts = [] }: 
 export const withPresentNames = (text: string, changes: Changes): string =>
   text.replaceAll(/(?<!\w)(?:p\d+\.\d+)?[a-z][a-z\d]*(?![a-z\d]|\.[a-z])/gi, changes.name)
 
+/** An expression with the present names, and the present values in its comparisons: `attempts == unlimited`. */
+const upgradedExpression = (text: string, changes: Changes): string =>
+  withPresentNames(text, changes).replaceAll(
+    /([a-z][\w.]*) *(==|!=|>) *(["']?)([\w.µ]+)\3/gi,
+    (whole, name: string, operator: string, _, stored: string) => {
+      const value = changes.value(name, stored, {})
+      return value === stored ? whole : `${name} ${operator === '>' ? '!=' : operator} "${value}"`
+    },
+  )
+
 /** Of two entries with one key, the first stays: results of 1.3 have some metrics under both names. */
 export function distinct<T>(all: readonly T[], keyOf: (one: T) => string): T[] {
   const seen = new Set<string>()
@@ -135,7 +145,7 @@ export function upgraded<T>(part: T, changes: Changes, others: Values = {}, key 
   if (Array.isArray(part)) return part.map((one: unknown) => upgraded(one, changes, others, key)) as T
   if (isPlain(part)) {
     const value = changes.value(key, part, others)
-    return (typeof value === 'string' && !otherTexts.test(key) ? withPresentNames(value, changes) : value) as T
+    return (typeof value === 'string' && !otherTexts.test(key) ? upgradedExpression(value, changes) : value) as T
   }
   if (typeof part !== 'object' || part === null) return part
   if ('part' in part && typeof part.part === 'string' && !Object.hasOwn(changedInKind, part.part)) return part

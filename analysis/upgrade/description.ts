@@ -1,7 +1,16 @@
 /** The description of a study in a manifest of release 1. */
 import { exactValue, plainValue } from '../csv/csv-lines.ts'
 import type { MetricDescription, PlainValue, StudyDescription } from '../record.ts'
-import { type Changes, changesOf, distinct, upgraded, upgradedValues, type Values } from './changes.ts'
+import { joinedDescription, variantAt } from '../variants.ts'
+import {
+  type Changes,
+  changesOf,
+  distinct,
+  upgraded,
+  upgradedValues,
+  type Values,
+  withPresentNames,
+} from './changes.ts'
 
 /** The changes that apply to the tables of a study. */
 export function changesOfStudy({ model, free = [], factors, metrics, parts, variants }: StudyDescription): Changes {
@@ -16,7 +25,7 @@ export function changesOfStudy({ model, free = [], factors, metrics, parts, vari
 function joinedChanges(variants: NonNullable<StudyDescription['variants']>): Changes {
   const all = variants.map(({ study }) => ({
     ...changesOfStudy(study),
-    names: [...study.parameters, ...study.metrics].map(({ name }) => name),
+    names: namesIn(study),
   }))
   const names = variants.map(({ name }) => name)
   // Release 1.0.0 stored the name 2.10 as the number 2.1.
@@ -33,6 +42,39 @@ function joinedChanges(variants: NonNullable<StudyDescription['variants']>): Cha
       return ofRow.map((one) => one.value(name, stored, others)).find((value) => value !== stored) ?? stored
     },
     implied: [],
+  }
+}
+
+/** The changes that apply to the rows of one variant in the joined tables, or to those of a study without variants. */
+export function changesOfVariant(study: StudyDescription, stored: string | undefined): Changes {
+  const changes = changesOfStudy(study)
+  const variant = variantAt(study, { variant: changes.value('variant', exactValue(stored ?? ''), {}) })
+  return variant === undefined ? changes : { ...changes, name: changesOfStudy(variant.study).name }
+}
+
+/** The present names of a column. Variants that have shared it may each have their own now. */
+export const columnsOf =
+  (study: StudyDescription) =>
+  (stored: string): string[] => {
+    const owners = (study.variants ?? []).filter((one) => namesIn(one.study).includes(stored))
+    return (owners.length > 0 ? owners : [{ study }]).map((one) => withPresentNames(stored, changesOfStudy(one.study)))
+  }
+
+const namesIn = ({ parameters, metrics }: StudyDescription): string[] =>
+  [...parameters, ...metrics].map(({ name }) => name)
+
+/** The variants, and the columns that they share now, as far as the stored tables have their values. */
+function joinedAgain(stored: StudyDescription, study: StudyDescription): Partial<StudyDescription> {
+  if (stored.variants === undefined) return {}
+  const variants = stored.variants.map((variant) => ({ ...variant, study: upgradedDescription(variant.study) }))
+  const { parameters, factors, metrics, gated = [] } = joinedDescription(study, variants)
+  const columns = namesIn(stored).flatMap(columnsOf(stored))
+  return {
+    variants,
+    factors,
+    parameters: parameters.filter(({ name }) => columns.includes(name)),
+    metrics: metrics.filter(({ name }) => columns.includes(name)),
+    ...(stored.gated && { gated: gated.filter((name) => columns.includes(name)) }),
   }
 }
 
@@ -58,9 +100,7 @@ export function upgradedDescription(stored: StudyDescription, fixed: Values = {}
     metrics: distinct(study.metrics, byName).map(withoutOwnPool),
     ...(stored.added && { added: Object.fromEntries(added) }),
     ...(study.gated && { gated: [...new Set(study.gated)] }),
-    ...(stored.variants && {
-      variants: stored.variants.map((variant) => ({ ...variant, study: upgradedDescription(variant.study) })),
-    }),
+    ...joinedAgain(stored, study),
   }
 }
 

@@ -20,7 +20,7 @@ import { pointId } from '../point-id.ts'
 import type { StudyDescription } from '../record.ts'
 import { isOlderRow, upgradedPoint, upgradedValues, type Values } from './changes.ts'
 import { changesOfStudy, upgradedDescription } from './description.ts'
-import { rowsOf, upgradedRuns, upgradedTable, valuesIn } from './tables.ts'
+import { rowsOf, upgradedLooseTable, upgradedTable, valuesIn } from './tables.ts'
 
 /** The format of the manifests of release 1. */
 export const olderSchema = 'meanwhile/manifest@1'
@@ -159,11 +159,12 @@ export const upgradedFiles: readonly string[] = [
 
 /**
  * The text of a file in a results folder, as this release would have written it.
- * @param study that of a `runs.csv`, for a folder without a manifest
+ * @param study that of the table, for a folder without a manifest
  * @throws AnalysisError when a table of release 1 is cut off
  */
-export function upgradedText(folder: string, name: string, text: string, study?: StudyDescription): string {
-  if (name === 'runs.csv' && isOfOlderExplorer(folder)) return upgradedRuns(text, join(folder, name), study)
+export function upgradedText(folder: string, name: string, text: string, study?: Partial<StudyDescription>): string {
+  if (/^(runs|summary)\.csv$/.test(name) && isOfOlderExplorer(folder))
+    return upgradedLooseTable(text, join(folder, name), rowsIn(folder, 'runs.csv'), study)
   const stored = upgradedFiles.includes(name) ? olderManifestIn(folder) : undefined
   if (stored === undefined || !isAffected(stored)) return text
   const isTable = name.endsWith('.csv')

@@ -5,8 +5,8 @@ import { csvText } from '../csv/csv-text.ts'
 import { runColumns } from '../csv/run-row.ts'
 import { pointId } from '../point-id.ts'
 import type { StudyDescription } from '../record.ts'
-import { changesOf, distinct, upgradedPoint, upgradedValues, type Values, withPresentNames } from './changes.ts'
-import { changesOfStudy, upgradedDescription } from './description.ts'
+import { changesOf, distinct, upgradedValues, type Values, withPresentNames } from './changes.ts'
+import { changesOfStudy, changesOfVariant, columnsOf, upgradedDescription } from './description.ts'
 
 type Row = Readonly<Record<string, string>>
 
@@ -20,7 +20,7 @@ export function rowsOf(text: string, file: string): [header: readonly string[], 
 }
 
 /** The parameters that a row has, as its study lists their levels. */
-export function valuesIn(row: Row, { parameters, factors }: StudyDescription): Values {
+export function valuesIn(row: Row, { parameters, factors }: Pick<StudyDescription, 'parameters' | 'factors'>): Values {
   const names = [...parameters, ...factors].map(({ name }) => name).filter((name) => Object.hasOwn(row, name))
   const levelOf = (name: string): Values[string] | undefined =>
     factors.find((factor) => factor.name === name)?.levels.find((level) => String(level) === row[name])
@@ -33,45 +33,64 @@ export function valuesIn(row: Row, { parameters, factors }: StudyDescription): V
  * @param fixed the stored values that all design points share
  */
 export function upgradedTable(text: string, file: string, study: StudyDescription, fixed: Values = {}): string {
-  const changes = changesOfStudy(study)
-  const present = (name: string): string => withPresentNames(name, changes)
   const [header, rows] = rowsOf(text, file)
   const isOfRuns = header.join() === runColumns(study).join()
-  const columns = isOfRuns ? runColumns(upgradedDescription(study)) : distinct(header.map(present), String)
-  const sources = columns.map((column) => header.filter((name) => present(name) === column))
+  const columns = isOfRuns ? runColumns(upgradedDescription(study)) : [...new Set(header.flatMap(columnsOf(study)))]
+  const byVariant = new Map(
+    Array.from(new Set(rows.map(({ variant }) => variant)), (variant) => {
+      const changes = changesOfVariant(study, variant)
+      const sources = columns.map((column) => header.filter((name) => withPresentNames(name, changes) === column))
+      return [variant, { changes, sources }]
+    }),
+  )
+  const present = (name: string, { variant }: Row): string => withPresentNames(name, byVariant.get(variant)!.changes)
   const cellsOf = (row: Row): string[] => {
+    const { changes, sources } = byVariant.get(row['variant'])!
     const stored = { ...fixed, ...valuesIn(row, study) }
-    const values = upgradedPoint(stored, changes)
     return columns.map((column, i) => {
       const source = sources[i]!.find((name) => row[name] !== '') ?? sources[i]![0]
-      if (source === undefined) return String(values[column] ?? '')
-      if (column === 'metric' || column === 'series') return present(row[source]!)
-      const isChanged = Object.hasOwn(stored, source) && row[source] !== '' && values[column] !== stored[source]
-      return isChanged ? String(values[column]) : row[source]!
+      if (source === undefined)
+        return changes.implied.includes(column) ? String(changes.value(column, 'auto', stored)) : ''
+      if (column === 'metric' || column === 'series') return present(row[source]!, row)
+      if (!Object.hasOwn(stored, source) || row[source] === '') return row[source]!
+      const value = changes.value(column, stored[source]!, stored)
+      return value === stored[source] ? row[source]! : String(value)
     })
   }
   // Of a metric with two names, the rows of the first stay.
   const storedName = ({ metric, series }: Row): string => metric ?? series ?? ''
-  const keyOf = (row: Row): string => `${row['variant']} ${present(storedName(row))}`
+  const keyOf = (row: Row): string => `${row['variant']} ${present(storedName(row), row)}`
   const first = new Map(distinct(rows, keyOf).map((row) => [keyOf(row), storedName(row)]))
   const kept = rows.filter((row) => first.get(keyOf(row)) === storedName(row))
   return csvText(columns, (basename(file) === 'theory.csv' ? atLevels(kept, study, fixed) : kept).map(cellsOf))
 }
 
 /**
- * A `runs.csv` without a manifest.
- * @param study as it is read now. Without it, the ids of design points stay as they are written
+ * A table that the explorer has saved, without a manifest.
+ * @param runs the rows of the `runs.csv` beside it
+ * @param study as it is read now. Without its parameters, the ids of design points stay as they are written
  */
-export function upgradedRuns(text: string, file: string, study?: StudyDescription): string {
-  const [, rows] = rowsOf(text, file)
-  const changes = changesOf(rows[0]!['model']!)
-  const present = rows
-    .map((row) => upgradedValues(row, changes) as Row)
-    .map((row) => (study ? { ...row, point: pointId(valuesIn(row, study), study.added) } : row))
-  return csvText(
-    Object.keys(present[0]!),
-    present.map((row) => Object.values(row)),
-  )
+export function upgradedLooseTable(
+  text: string,
+  file: string,
+  runs: readonly Row[],
+  study: Partial<StudyDescription> = {},
+): string {
+  const changes = changesOf(runs[0]!['model']!)
+  const renamed = (row: Row): Row => upgradedValues(row, changes) as Row
+  const { parameters, factors = [], added } = study
+  const idOf = (run: Row): string | undefined =>
+    parameters && pointId(valuesIn(renamed(run), { parameters, factors }), added)
+  const ids = new Map(distinct(runs, (run) => run['point']!).map((run) => [run['point'], idOf(run)]))
+  const [header, stored] = rowsOf(text, file)
+  const rows = stored.map(renamed).map((row): Row => {
+    const { point = '', metric = '' } = row
+    return { ...row, point: ids.get(point) ?? point, metric: changes.name(metric) }
+  })
+  const columns = [...new Set(header.map(changes.name))]
+  const cells = rows.map((row) => columns.map((column) => row[column]!))
+  // Of a metric with two names, the rows are now equal.
+  return csvText(columns, distinct(cells, String))
 }
 
 /** A curve has no points between the levels of a factor once one of them is a word. */

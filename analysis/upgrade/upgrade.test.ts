@@ -22,6 +22,10 @@ describe('a saved study', () => {
       `${rpc}, vary: {replicas: [1]}, derive: {clients: replicas}`,
       `${rpc}, vary: {ownReplicas: [1]}, derive: {clients: ownReplicas}`,
     ],
+    [
+      `${rpc}, claims: [{expect: 'goodput[calls == 0] > goodput[calls > 0]'}]`,
+      `${rpc}, claims: [{expect: 'throughput[calls == "unlimited"] > throughput[calls != "unlimited"]'}]`,
+    ],
     ['model: web/cache, metrics: {meanLatency: meanResponse}', 'model: web/cache, metrics: {}'],
     ['model: servers/organisation, fix: {load: auto}', 'model: servers/organisation, fix: {}'],
     [
@@ -51,6 +55,28 @@ it('drops the points of a curve between a level and no limit', () => {
     stored,
   )
   expect(text).toBe('attempts,metric,value\nunlimited,success,1\n2,success,0.99\n')
+})
+
+it('gives each variant the numbers of its own metric in a shared column', () => {
+  const measuring = (model: string, ...names: string[]): StudyDescription => ({
+    ...described(model, {}),
+    factors: [],
+    factorDocs: {},
+    metrics: names.map((name) => ({ name, unit: '1/s', doc: '' })),
+  })
+  const stored = {
+    ...measuring('both', 'goodput', 'sloGoodput'),
+    parameters: [{ name: 'variant', unit: '' }],
+    variants: [
+      { name: 'pool', folder: 'a', study: measuring('threads/thread-pool', 'goodput') },
+      { name: 'rpc', folder: 'b', study: measuring('rpc/retries', 'sloGoodput') },
+    ],
+  }
+  const table = (metrics: string, pool: string, rpc: string): string =>
+    `id,study,model,point,replication,seed,variant,${metrics},events,stop,fingerprint\n,,,,,,pool,${pool},,,\n,,,,,,rpc,${rpc},,,\n`
+  expect(upgradedTable(table('goodput,sloGoodput', '277,', '43,38'), 'runs.csv', stored)).toBe(
+    table('goodput', '277', '38'),
+  )
 })
 
 it("reads the 0 of a user's model as no limit, and refuses to run its code", () => {

@@ -50,7 +50,7 @@ export function readRuns(path: string, study: StudyDescription): RunRow[] {
 
 /** The rows of a `summary.csv`. */
 export function readSummary(path: string, owner?: TableOwner): SummaryRow[] {
-  return parseSummary(storedText(path), path, owner)
+  return parseSummary(storedText(path, owner?.study), path, owner)
 }
 
 /** The samples of a `series.csv`. */

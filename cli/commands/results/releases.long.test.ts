@@ -99,6 +99,7 @@ it('resumes a sweep of 1.0.0 that was killed, and has no manifest', async () => 
 
 it('packs a saved study with the present names', async () => {
   unpack('1.3.0')
+  await run('chart chord --format svg')
   await run('pack chord/study.yaml --out pack.zip')
   const [, text] = Object.entries(unzipSync(readFileSync('pack.zip'))).find(([name]) => name.endsWith('/study.yaml'))!
   expect(strFromU8(text)).toContain('arrivalRate: [1, 2]')
@@ -106,7 +107,7 @@ it('packs a saved study with the present names', async () => {
 
 it('opens a study and its runs, as the explorer has saved them', async () => {
   unpack('1.3.0')
-  for (const name of ['study.yaml', 'runs.csv']) cpSync(`chord/${name}`, `saved/${name}`)
+  for (const name of ['study.yaml', 'runs.csv', 'summary.csv']) cpSync(`chord/${name}`, `saved/${name}`)
   await run('reproduce saved')
   expect(await run('compare saved chord')).toMatch(/IDENTICAL/)
 })

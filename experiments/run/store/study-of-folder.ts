@@ -106,7 +106,7 @@ export function changesSince(
 function changedRules(asked: StudyDescription, saved: StudyDescription, command: string): string[] {
   // `best` has rules of its own.
   if (command.startsWith('meanwhile best ')) return []
-  const isExtended = saved.extended !== undefined || command.startsWith('meanwhile extend ')
+  const isExtended = saved.extended !== undefined
   const differs = {
     replications:
       (isExtended ? asked.replications > saved.replications : asked.replications !== saved.replications) ||

@@ -62,7 +62,6 @@ export async function variedStudy(given: string, variation: Variation, read?: Fi
     (await readWhole({ ...base, name, source: changedSource(source, { content }) })).description
   const whole = without(source.content as Content, ofOriginal)
   const plain = { ...without(whole, ofCharts), charts: [] }
-  const study = await describe(plain)
   const fits = (content: Content): Promise<boolean> => describe(content).then(Boolean, () => false)
   const keepsCharts = metrics === undefined && Array.isArray(whole['charts']) && (await fits(whole))
   const options = [
@@ -80,6 +79,7 @@ export async function variedStudy(given: string, variation: Variation, read?: Fi
     folder: base.folder,
   })
   if (keepsCharts) return toSave(whole)
+  const study = await describe(plain)
   const charts = chartsOf(study, metrics ?? drawnIn(whole, study) ?? variation.mainMetrics(study))
   return {
     ...toSave({ ...plain, charts }),
