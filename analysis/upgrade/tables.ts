@@ -3,6 +3,7 @@ import { basename } from 'node:path'
 import { csvLines, plainValue } from '../csv/csv-lines.ts'
 import { csvText } from '../csv/csv-text.ts'
 import { runColumns } from '../csv/run-row.ts'
+import { groupBy } from '../group-by.ts'
 import { pointId } from '../point-id.ts'
 import type { StudyDescription } from '../record.ts'
 import { changesOf, distinct, upgradedValues, type Values, withPresentNames } from './changes.ts'
@@ -62,6 +63,13 @@ export function upgradedTable(text: string, file: string, study: StudyDescriptio
   const keyOf = (row: Row): string => `${row['variant']} ${present(storedName(row), row)}`
   const first = new Map(distinct(rows, keyOf).map((row) => [keyOf(row), storedName(row)]))
   const kept = rows.filter((row) => first.get(keyOf(row)) === storedName(row))
+  if (basename(file) === 'summary.csv' && study.variants !== undefined) {
+    // Metrics that share a name now have another place among the others.
+    const metrics = upgradedDescription(study).metrics.map(({ name }) => name)
+    const place = (row: Row): number => metrics.indexOf(present(storedName(row), row))
+    const points = [...groupBy(kept, ({ point }) => point).values()]
+    return csvText(columns, points.flatMap((all) => all.sort((a, b) => place(a) - place(b))).map(cellsOf))
+  }
   return csvText(columns, (basename(file) === 'theory.csv' ? atLevels(kept, study, fixed) : kept).map(cellsOf))
 }
 
