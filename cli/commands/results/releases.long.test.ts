@@ -75,7 +75,10 @@ describe.each(stored)('$folder of $release', ({ release, folder, study = `${fold
     expect(readRecords(`${folder}/runs.csv`, readManifest(folder).study)).toEqual(runs)
   })
 
-  it.skipIf(isCorrected)('resumes with its saved runs, which are identical to new ones', async () => {
+  // Their runs are repeated, since a later release has corrected them.
+  if (isCorrected) return
+
+  it('resumes with its saved runs, which are identical to new ones', async () => {
     unpack(release)
     cpSync(folder, 'before', { recursive: true })
     const resumed = await run(`sweep ${study} --out ${folder} --same-code --executor serial`)

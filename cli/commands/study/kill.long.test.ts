@@ -125,7 +125,7 @@ const mayMount = ((): boolean => {
 describe.skipIf(!mayMount)(`a full disk${mayMount ? '' : ' (skipped: this user may not mount a small one)'}`, () => {
   beforeAll(() => {
     mkdirSync(fleet.file('small'))
-    spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=20k', 'tmpfs', fleet.file('small')])
+    spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=24k', 'tmpfs', fleet.file('small')])
   })
   afterAll(() => void spawnSync('umount', [fleet.file('small')]))
 

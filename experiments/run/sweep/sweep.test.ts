@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { Executor } from '../executor/executor.ts'
+import { extendedStudy } from '../precision/files/extend.ts'
 import { serialExecutor } from '../executor/serial.ts'
 import { threadExecutor } from '../executor/threads.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
@@ -166,12 +167,11 @@ describe('a sweep of an edited study', () => {
     keys: string,
     { replications = 3, ...more }: Parameters<typeof go>[2] & { replications?: number } = {},
   ) => {
+    return await go(folder, serialExecutor(), { of: await studyOf(folder, keys, replications), ...more })
+  }
+  const studyOf = (name: string, keys: string, replications = 3) => {
     const run = `run: { warmUp: 10, horizon: 60, replications: ${replications} }`
-    const of = await parseStudy(
-      { name: folder, file: 'load.yaml' },
-      `model: queueing/mmc\ntitle: Load\n${run}\n${keys}`,
-    )
-    return await go(folder, serialExecutor(), { of, ...more })
+    return parseStudy({ name, file: 'load.yaml' }, `model: queueing/mmc\ntitle: Load\n${run}\n${keys}`)
   }
   const plain = 'vary: { arrivalRate: [0.25, 0.5] }'
   const load = 'vary: { load: [0.25, 0.5] }\nderive: { arrivalRate: load }'
@@ -195,7 +195,10 @@ describe('a sweep of an edited study', () => {
   })
 
   it('keeps the replications of extend, also with a new level and a renamed factor', async () => {
-    await edited('extended', load, { replications: 5, command: 'meanwhile extend load.yaml --by 2' })
+    await edited('extended', load)
+    await go('extended', serialExecutor(), {
+      of: extendedStudy(await studyOf('extended', load), join(root, 'extended'), 2),
+    })
     const wider = load.replace('0.5', '0.4, 0.5')
     expect(await edited('extended', wider)).toMatchObject({ total: 15, reused: 10 })
     expect(await edited('extended', wider.replaceAll('load', 'rho'))).toMatchObject({ total: 15, reused: 15 })
