@@ -277,6 +277,15 @@ describe('a results folder', () => {
   })
 })
 
+it.each(['p2p/chord\nfix: { nodes: 8, lookups: 20 }', 'servers/organisation\nrun: { warmUp: 0s, horizon: 1s }'])(
+  'takes the results of a model for current, although its tables lack the parameters of a network: %j',
+  async (model) => {
+    write('plain.yaml', `model: ${model}\n`)
+    await succeed('sweep plain.yaml --jobs 1')
+    await succeed('methods plain.yaml')
+  },
+)
+
 it('never writes over an earlier output that the command reads', async () => {
   write('shop.yaml', shop)
   await succeed('run shop.yaml --replications 1 --requests requests.csv')

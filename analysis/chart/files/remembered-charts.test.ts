@@ -54,9 +54,9 @@ it('draws the charts whose rows have changed', async () => {
   expect(await redrawn()).toEqual(['busy', 'both'])
 })
 
-it('draws a chart of which a file was deleted or edited', async () => {
+it('draws a chart of which a file was deleted or emptied', async () => {
   rmSync(join(folder, 'charts', 'wait.csv'))
-  writeFileSync(join(folder, 'charts', 'both.svg'), '<svg/>')
+  writeFileSync(join(folder, 'charts', 'both.svg'), '')
   expect(await redrawn()).toEqual(['wait', 'both'])
 })
 

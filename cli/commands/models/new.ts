@@ -94,13 +94,11 @@ async function newModel(name: string, { from }: { from?: string }): Promise<void
   checkName(name)
   const { projectOf } = await import('../../../experiments/inputs/user-model/register-model.ts')
   const project = projectOf('.')
-  // Called outside any project, the `meanwhile` of a checkout adds the model to that checkout.
-  const isOwn = project !== packageRoot && existsSync(join(project, 'package.json'))
   if (from !== undefined && project === packageRoot)
     throw new Error("--from copies into a project of your own, and this is Meanwhile's folder. Call it in another.")
   if (from !== undefined && (await import('../../../models/framework/catalogue/registry.ts')).isBundled(name))
     throw new Error(`${name} is the name of a bundled model: choose another, such as my/${name.split('/')[1]}.`)
-  if (isOwn || !isCheckout() || from !== undefined) {
+  if (project !== packageRoot || !isCheckout() || from !== undefined) {
     const files = from === undefined ? projectSkeleton(name) : (await import('./copy-model.ts')).copyOfModel(from, name)
     const written = writeNew(project, files)
     print(written.join('\n'))

@@ -75,7 +75,7 @@ describe('a study with measurements', () => {
   it("neither overwrites nor removes a user's own measured.csv", async () => {
     mkdirSync(at('own'))
     writeFileSync(at('own/measured.csv'), table)
-    expect((await sweep('own/measured.csv', 'own')).err).toContain('own/measured.csv, which this command reads')
+    expect((await sweep('own/measured.csv', 'own')).err).toContain('own/measured.csv, which Meanwhile has not written')
     expect((await sweep('', 'own')).code).toBe(0)
     expect(text('own/measured.csv')).toBe(table)
   })

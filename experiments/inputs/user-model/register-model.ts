@@ -174,7 +174,8 @@ async function whereToImport(name: string): Promise<string> {
 
 /** The project that new files belong to: the nearest package that is Meanwhile or depends on it, or else the folder itself. */
 export const projectOf = (folder: string): string =>
-  nearest(folder, (at) => at === packageRoot || dependsOnMeanwhile(at)) ?? resolve(folder)
+  nearest(folder, dependsOnMeanwhile) ??
+  (nearest(folder, (at) => existsSync(join(at, 'package.json'))) === packageRoot ? packageRoot : resolve(folder))
 
 /** Where the models and the code of the files in a folder are looked for. Outside a project, that may be a folder above. */
 export const sourceRootOf = (folder: string): string =>

@@ -40,8 +40,9 @@ export function withNetwork(model: Model): Model {
   if (use === undefined) return model
   const gained = networkParameters(use)
   const parameters = { ...model.parameters, ...gained }
-  const neutral = Object.entries(networkParameters({ ...use, defaults: {} }))
-    .filter(([name]) => name in gained)
+  // Without a network the tables have no columns for these, so at their defaults they must be no part of an id.
+  const neutral = Object.entries({ ...model.parameters, ...networkParameters({ ...use, defaults: {} }) })
+    .filter(([name]) => name in gained || (name in model.parameters && use.only?.includes(name) === true))
     .map(([name, one]) => [name, one.default])
   const ofHosts = besideOwn(model, metricsOfHosts(model, use))
   const ofLinks = besideOwn(model, networkMetrics)
@@ -65,7 +66,7 @@ export function withNetwork(model: Model): Model {
     // Without operations it may well have no nodes, and so the tables of a study without a network leave their metrics out.
     ...(!operations && !use.optional && { network: { ...use, only: [...(use.only ?? []), ...Object.keys(ofHosts)] } }),
     metrics: { ...ofOperations, ...model.metrics, ...ofAll },
-    added: { ...model.added, ...Object.fromEntries(neutral) },
+    added: { ...Object.fromEntries(neutral), ...model.added },
     dependsOn: {
       ...model.dependsOn,
       ...('network.queue' in gained &&
