@@ -93,7 +93,8 @@ async function newModel(name: string, { from }: { from?: string }): Promise<void
   const { projectSkeleton, skeleton } = await import('./skeleton.ts')
   checkName(name)
   const { projectOf } = await import('../../../experiments/inputs/user-model/register-model.ts')
-  const project = projectOf('.')
+  // An installed copy of Meanwhile is nobody's project.
+  const project = projectOf('.') === packageRoot && !isCheckout() ? process.cwd() : projectOf('.')
   if (from !== undefined && project === packageRoot)
     throw new Error("--from copies into a project of your own, and this is Meanwhile's folder. Call it in another.")
   if (from !== undefined && (await import('../../../models/framework/catalogue/registry.ts')).isBundled(name))
