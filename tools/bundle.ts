@@ -132,6 +132,8 @@ export async function bundle(): Promise<string[]> {
     input: Object.fromEntries([
       ...entries().map((path) => [path.slice(0, -'.js'.length), join(buildRoot, path)]),
       ...csvLibraries.map((name) => [`libraries/${name}`, fileURLToPath(import.meta.resolve(`${name}/sync`))]),
+      // Its package is many times as large, so it is not installed.
+      ['libraries/csv-parse-in-browsers', fileURLToPath(import.meta.resolve('csv-parse/browser/esm/sync'))],
     ]),
     platform: 'neutral',
     external: [/^#csv-/, ...external.map((name) => new RegExp(`^${name}(/|$)`))],

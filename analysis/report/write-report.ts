@@ -6,7 +6,7 @@
  * @module
  */
 import { join } from 'node:path'
-import { parse } from 'csv-parse/sync'
+import { parse } from '#csv-parse'
 import { writeWholeFile } from '../atomic-file.ts'
 import { withScaleOfBins } from '../chart/by-key.ts'
 import { chartCaption, sentence } from '../chart/caption.ts'

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { parse } from 'csv-parse/sync'
+import { parse } from '#csv-parse'
 import { hasManifest, isOfVariant, type Manifest, readManifest } from '../../../analysis/manifest.ts'
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { missingParameters } from '../../../models/framework/model/added.ts'
