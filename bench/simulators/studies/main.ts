@@ -6,7 +6,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parse as parseCsv } from 'csv-parse/sync'
+import { parse as parseCsv } from '#csv-parse'
 import { parse, stringify } from 'yaml'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'

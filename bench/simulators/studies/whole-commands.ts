@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parse } from 'csv-parse/sync'
+import { parse } from '#csv-parse'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parse } from 'csv-parse/sync'
+import { parse } from '#csv-parse'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { packageRoot } from '../../../models/framework/package-root.ts'
 import { timeCommand } from '../../fresh-process.ts'
