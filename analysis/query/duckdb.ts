@@ -49,12 +49,24 @@ function refuseWriting(word: string | undefined): void {
   )
 }
 
-/** `COPY ... TO` in a WITH or an EXPLAIN, whose kind does not show it, and `EXPORT`, which makes its folder when it is prepared. */
-const hiddenWriting = /(?<=(?:[()]|\banaly[sz]e|\bverbose)\s*)copy(?=[\s("][^]*\bto\b)|\bexport(?=\s+database\b)/i
-
-/** @throws AnalysisError if a query writes files in a way that only its text shows */
-export function checkText(sql: string): void {
-  refuseWriting(hiddenWriting.exec(withoutComments(sql))?.[0])
+/**
+ * Checks what the kinds of statements do not show in time: `COPY ... TO` in a WITH or an EXPLAIN, and `EXPORT`, which
+ * makes its folder when it is prepared. DuckDB splits the text, so that comments and strings are what it takes them for.
+ * @returns the text up to its last token, without the semicolons and comments after that
+ * @throws AnalysisError if the query is empty, or writes files in one of these ways
+ */
+export async function checkedQuery(connection: DuckDBConnection, sql: string): Promise<string> {
+  const tokens = await connection.runAndReadAll(
+    "SELECT lower(word), start + strlen(word)::INT FROM sql_tokenize($1) WHERE token_type <> 'COMMENT' AND word <> ';'",
+    [sql],
+  )
+  const [words = [], byteEnds = []] = tokens.getColumnsJS() as [string[]?, number[]?]
+  if (words.length === 0) throw new AnalysisError('The query is empty; expected SQL, such as: select * from runs')
+  const lastTo = words.findLastIndex((word, i) => word === 'to' && words[i - 1] !== 'similar')
+  refuseWriting(
+    words.find((word, i) => (word === 'copy' && i < lastTo) || (word === 'export' && words[i + 1] === 'database')),
+  )
+  return Buffer.from(sql).toString('utf8', 0, byteEnds.at(-1))
 }
 
 /**
@@ -62,10 +74,7 @@ export function checkText(sql: string): void {
  * @throws AnalysisError for one that writes; those before it can have changed nothing outside of the database
  */
 export async function readWith(connection: DuckDBConnection, sql: string): Promise<DuckDBResultReader | undefined> {
-  if (/^[\s;]*$/.test(withoutComments(sql)))
-    throw new AnalysisError('The query is empty; expected SQL, such as: select * from runs')
-  checkText(sql)
-  const statements = await connection.extractStatements(sql)
+  const statements = await connection.extractStatements(await checkedQuery(connection, sql))
   let answer: DuckDBResultReader | undefined
   for (let i = 0; i < statements.count; i++) {
     const statement = await statements.prepare(i)
@@ -73,12 +82,6 @@ export async function readWith(connection: DuckDBConnection, sql: string): Promi
     answer = await statement.runAndReadAll()
   }
   return answer
-}
-
-/** A query without its remarks; what looks like one within a text or a name stays. */
-export function withoutComments(sql: string): string {
-  const parts = /'(?:[^']|'')*'|"(?:[^"]|"")*"|\$(\w*)\$[^]*?\$\1\$|--[^\n]*|\/\*[^]*?\*\//g
-  return sql.replace(parts, (part) => (/^(?:--|\/\*)/.test(part) ? ' ' : part))
 }
 
 /** A text as an SQL literal. */

@@ -149,7 +149,8 @@ describe.skipIf(!hasDuckDb)('a query', () => {
         'COPY writes files, but queries are read-only. To save the result',
       )
     await expect(queryResults(`explain analyze copy (from runs) to '${file}'`, folders)).rejects.toThrow('COPY writes')
-    await expect(queryResults(`prepare p as copy (from runs) to '${file}'`, folders)).rejects.toThrow('PREPARE writes')
+    await expect(queryResults(`prepare p as copy (from runs) to '${file}'`, folders)).rejects.toThrow('COPY writes')
+    await expect(queryResults('prepare p as from runs', folders)).rejects.toThrow('PREPARE writes')
     await expect(queryResults(`attach '${file}' as mine`, folders)).rejects.toThrow('ATTACH writes files')
     const inWith = `with c as (copy (select 1 x) to '${file}') select 1`
     for (const sql of [inWith, `explain (analyze) copy runs to '${file}'`, `explain analyse copy runs to '${file}'`])
@@ -161,6 +162,18 @@ describe.skipIf(!hasDuckDb)('a query', () => {
     expect((await queryResults(`select max(copy), 'to' from (select 1 as copy)`, folders)).rows).toEqual([[1, 'to']])
     const { rows } = await queryResults('create table t as from runs; select count(*) from t;', folders)
     expect(rows).toEqual([[24]])
+  })
+
+  it('reads comments and strings as DuckDB does', async () => {
+    const file = join(root, 'hidden.csv')
+    for (const before of ['/* a /* nested */ comment */', "/* /* */ ' */", '-- a line\n']) {
+      const sql = `with c as (${before} copy (select 1 x) to '${file}') select 1`
+      await expect(queryResults(sql, folders)).rejects.toThrow('COPY writes')
+    }
+    expect(existsSync(file)).toBe(false)
+    const harmless = `select 'export database', '(copy to', copy similar to 'ä.' from (select 'ä€' as copy); -- copy to`
+    expect((await queryResults(harmless, folders)).rows).toEqual([['export database', '(copy to', true]])
+    await expect(queryResults('/* a /* b */ c */;', folders)).rejects.toThrow('The query is empty')
   })
 
   it('names the file and the line that cannot be read', async () => {

@@ -13,7 +13,7 @@ import { AnalysisError } from '../errors.ts'
 import type { Results } from '../manifest.ts'
 import type { PlainValue } from '../record.ts'
 import { scratchFolder } from '../scratch-folder.ts'
-import { checkText, type LoadDuckDb, readWith, sqlName, sqlText, withDuckDb, withoutComments } from './duckdb.ts'
+import { checkedQuery, type LoadDuckDb, readWith, sqlName, sqlText, withDuckDb } from './duckdb.ts'
 import { columnOf, type Copies, dottedNameIn, tableDocs, tableStatements } from './tables.ts'
 
 /** What a query gave: columns and rows of plain values, null for a missing one. */
@@ -49,12 +49,12 @@ export async function writeParquet(
   folders: readonly (string | Results)[],
   loadDuckDb?: LoadDuckDb,
 ): Promise<void> {
-  const query = withoutComments(sql).trim().replace(/;+$/, '')
-  checkText(`(${query})`)
   using scratch = scratchFolder('parquet')
   const draft = join(scratch.path, 'answer.parquet')
-  const copy = `COPY (${query}) TO ${sqlText(draft)} (FORMAT parquet, COMPRESSION zstd)`
-  await withTables(folders, sql, loadDuckDb, (connection) => connection.run(copy))
+  await withTables(folders, sql, loadDuckDb, async (connection) => {
+    const query = await checkedQuery(connection, sql)
+    await connection.run(`COPY (${query}) TO ${sqlText(draft)} (FORMAT parquet, COMPRESSION zstd)`)
+  })
   writeWholeFile(path, chunksOf(draft))
 }
 
