@@ -4,7 +4,7 @@
  * - `npm run check`: the short tests of all folders; `npx vitest run PATH`: those under a path.
  * - `npm run test:all` (mode `all`): also the long ones, which are `*.long.test.ts` and the cases tagged `long`.
  * - Mode `rest`: what `all` adds to `quick`, so that `.ci/run` runs nothing twice.
- * `*.browser.test.ts` needs the built explorer and Chromium: `npm run test:web` runs it.
+ * `*.browser.test.ts` needs the built explorer and browsers: `npm run test:web` runs it.
  */
 import { defineConfig } from 'vitest/config'
 

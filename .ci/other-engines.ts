@@ -40,6 +40,9 @@ export function askNode<T>(node: string, script: string, expression: string): T 
 /** The Chromium on the PATH, where there is one. */
 export const chromium = onPath(['chromium', 'chromium-browser', 'google-chrome', 'chrome'])
 
+/** The Firefox on the PATH, where there is one. */
+export const firefox = onPath(['firefox', 'firefox-esr'])
+
 /** As `askNode`, on a page of a headless Chromium. */
 export function askChromium<T>(browser: string, script: string, expression: string): Promise<T> {
   return onPage(browser, async (page) => {

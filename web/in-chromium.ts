@@ -47,7 +47,8 @@ interface Fixtures {
   readonly serveWith: (...args: readonly string[]) => Promise<string>
 }
 
-const withExplorer = test.extend<Fixtures>({
+/** Each fixture starts only for a test that asks for it. */
+export const withExplorer = test.extend<Fixtures>({
   address: [
     // oxlint-disable-next-line no-empty-pattern -- vitest reads from the braces that it needs no others
     async ({}, use) => {

@@ -23,17 +23,20 @@ export interface CurrentPage {
 export function useCurrentPage(): CurrentPage | undefined {
   const [page, setPage] = useState<CurrentPage | undefined>()
   useLayoutEffect(() => {
-    const follow = async (): Promise<void> => {
-      const [written, latest] = left.get(history.state)?.hashes ?? []
-      if (written === location.hash && latest !== written) history.replaceState(history.state, '', latest)
+    /** @param isReload Firefox reloads the address that it had when the reload began, which may be older than `written` */
+    const follow = async (isReload: boolean): Promise<void> => {
+      const [written, latest = location.hash] = left.get(history.state)?.hashes ?? []
+      if (latest !== location.hash && (isReload || written === location.hash))
+        history.replaceState(history.state, '', latest)
       const { hash } = location
       if (/\$\w+@/.test(textInLink(hash) ?? '')) await (await import('./runs/own-files.ts')).loadWholeTexts()
       const study = await studyAt(baseOf(hash))
       const shows = study !== undefined ? 'study' : /^#draw([=?]|$)/.test(hash) ? 'drawing' : 'other'
       if (hash === location.hash) setPage({ hash, shows, study })
     }
-    const go = (): void => void follow()
-    go()
+    const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+    void follow(arrival?.type === 'reload')
+    const go = (): void => void follow(false)
     addEventListener('hashchange', go)
     return () => removeEventListener('hashchange', go)
   }, [])
@@ -68,6 +71,9 @@ function withStorage<T>(use: (storage: Storage) => T): T | undefined {
 
 /** By the number that an entry of the browser's history has as its state. */
 const left = new Map<unknown, Left>(withStorage((storage) => JSON.parse(storage.getItem(storageKey) ?? '[]')))
+
+// A tab that crashes stores nothing, and its reload must not go back to an earlier state.
+addEventListener('pageshow', () => withStorage((storage) => storage.removeItem(storageKey)))
 
 /** Whether the reader has come back to a page, which then keeps the position at which it was left. */
 export const isReturn = (): boolean => left.has(history.state)

@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config'
 
-/** The explorer in a real browser: a suite of its own, for it takes the built page and Chromium. */
+/** The explorer in a real browser: a suite of its own, for it takes the built page, Chromium and Firefox. */
 export default defineConfig({
   test: {
     root: import.meta.dirname,

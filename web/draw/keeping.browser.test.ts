@@ -88,6 +88,18 @@ it('keeps an edit that the address has not followed before a reload, or before B
   expect(await file(page).inputValue()).toBe(`${shop}# two`)
 })
 
+it('keeps an edit that the address has followed only after a reload began', async ({ page, address }) => {
+  await page.goto(address + linkTo(shop, 'drawing'))
+  const before = page.url()
+  await file(page).fill(`${shop}# one`)
+  await expect.poll(() => page.url()).not.toBe(before)
+  // Firefox then loads the earlier address.
+  await page.addInitScript(`history.replaceState(history.state, '', ${JSON.stringify(before)})`)
+  await page.reload()
+  expect(await file(page).inputValue()).toBe(`${shop}# one`)
+  expect(await page.evaluate('sessionStorage.length')).toBe(0)
+})
+
 it('opens a study with an error in the editor, and marks the line of the error', async ({ page, address, folder }) => {
   await page.goto(`${address}#no/study`)
   for (const [text, line] of [
