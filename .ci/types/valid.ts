@@ -39,6 +39,19 @@ export async function namesOfANetwork(): Promise<void> {
   found.estimate('network.utilisation[a-b]')
 }
 
+export async function namesOfAnObjective(): Promise<void> {
+  const found = await sweep({
+    model: chord,
+    fix: { failures: 'as-slowest' },
+    vary: { slo: ['1s'] },
+    measure: ['goodput'],
+  })
+  found.estimate('goodput', { slo: 1 })
+  const one = await replicate('rpc/retries', { parameters: { slo: '50ms' } })
+  one.estimate('goodput')
+  simulate(chord, { parameters: { slo: '1s' } })
+}
+
 export async function namesThatTheModelDoesNotDeclare(): Promise<void> {
   const free = await sweep({ model: mmc, vary: { size: [1] }, derive: { servers: ({ size }) => size! } })
   free.estimate('p95Wait', { size: 1 })

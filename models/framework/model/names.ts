@@ -21,8 +21,11 @@ export type OfBundled<Name, Key extends 'parameters' | 'metrics', Otherwise> = N
 /** A parameter of a network, or of one of its roles: `network.loss`, `network.server.upload`. */
 export type NetworkParameter = `network.${NetworkKey}` | `network.${string}.${(typeof keysOfRoles)[number]}`
 
-/** A field of a fault, a call, a mix, weights or a copy: `faults.errors.share`, `web.calls.db.times`. */
+/** A field of the requests, a fault, a call, a mix, weights or a copy: `slo`, `faults.errors.share`, `web.calls.db.times`. */
 export type FieldName =
+  | 'failures'
+  | 'slo'
+  | `${string}.slo`
   | `faults.${string}.${string}`
   | `${string}.${'calls' | 'class' | 'only'}.${string}`
   | `${string}.${number}`
@@ -37,8 +40,12 @@ export type WorkloadName<P> = string extends keyof P
 /** A parameter or metric of a policy, which is named after one of the parameters `P`: `pieceSelection.window`. */
 export type PolicyName<P> = `${keyof P & string}.${string}`
 
-/** The name of a metric: a declared one, or another percentile in place of a declared one. */
-export type MetricName<M> = (keyof M & string) | `${string}${'p' | 'P'}${number}${string}`
+/** The name of a metric: a declared one, the `goodput` that `slo` adds, or another percentile in place of a declared one. */
+export type MetricName<M> =
+  | (keyof M & string)
+  | 'goodput'
+  | `${string}.goodput`
+  | `${string}${'p' | 'P'}${number}${string}`
 
 /** A metric of a network or of a policy, or one level of a metric, such as `slowdown[10]`. */
 export type AddedMetric<P> = keyof NetworkMetrics | PolicyName<P> | `${string}[${string}]`
