@@ -41,6 +41,8 @@ export interface ArrivalPattern {
    * @param until the end of the run, s; default: the whole pattern counts
    */
   peak(until?: number): PeakRate
+  /** @internal Only for a log: the mean wait of its arrivals at one FIFO server with a constant service time, both in s. */
+  readonly meanWait?: (serviceTime: number) => number
   /** The pattern scaled by a factor > 0: rates are multiplied, and a log is replayed that many times as fast. */
   times(factor: number): ArrivalPattern
   /** Starts the arrivals; `onArrival` receives the number of each, from 0. */
@@ -199,6 +201,15 @@ export function recorded({ times, counts }: ArrivalLog, speed: number): Arriving
     isPoisson: false,
     rates: new Schedule([...counts.map((count, i) => [i * length, count / length] as const), [span, 0]]),
     end,
+    meanWait(serviceTime) {
+      let free = 0
+      let total = 0
+      for (const time of scaled()) {
+        total += Math.max(0, free - time)
+        free = Math.max(free, time) + serviceTime
+      }
+      return total / times.length
+    },
     start: (sim, _stream, onArrival) => arrivals(sim, { times: speed === 1 ? times : scaled() }, onArrival),
   })
 }

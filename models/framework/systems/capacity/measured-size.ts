@@ -1,4 +1,6 @@
 import type { Flow, Overload } from '../../model/load.ts'
+import { isPattern } from '../../parameters/arrivals/arrival-kinds.ts'
+import { loadsIn } from '../../parameters/widened.ts'
 import { allCopiesOf, isSizedByCopies, slotsOfCopy } from '../parts/system-parts.ts'
 import { imbalanceOf, type RunFindings } from './bottleneck.ts'
 import { copiesDownForGood, lastingOutages, withSpares } from './copies-down.ts'
@@ -128,13 +130,15 @@ function measuredSize(
 const fullUtilisation = 0.9
 /** Mean wait, in holding times, above which arrivals count as bursty: that of M/M/1 at 90 % load is 9. */
 const burstWaitFactor = 10
+/** Share of the waits at a part that the arrival times of a log must explain, to count as their cause. */
+const explainedShare = 0.5
 
 /** Measurements of a part that saturates only during bursts. */
 export interface Bursts {
   /** Mean holding time of a slot, and mean wait for one, s. */
   readonly holdingTime: number
   readonly wait: number
-  /** Slots at which hardly any job waits long: twice as many clear a burst in half the time. */
+  /** Slots at which hardly any job waits long. */
   readonly enough: number
 }
 
@@ -158,5 +162,18 @@ export function burstsAt(part: string, findings: RunFindings): Bursts | undefine
   if (of('failed') > 0) return undefined
   // If one copy is always full, the cause is poor balancing and not bursts.
   if (!isOwnWork || !(of('busiest') < fullUtilisation) || !(wait > burstWaitFactor * holdingTime)) return undefined
-  return { holdingTime, wait, enough: Math.ceil((slots * wait) / (maxWaitFactor * holdingTime)) }
+  // At worst a burst comes at once, and twice the slots clear it in half the time.
+  const atWorst = Math.ceil((slots * wait) / (maxWaitFactor * holdingTime))
+  // A log shows how its bursts come. With it, all slots count as one fast server.
+  const byLogs = loadsIn(p).flatMap(([name, load]) => {
+    const serviceTime = of('utilisation') / (responses[name.replace(/\w+$/, 'throughput')] ?? NaN)
+    const waitWith = (size: number): number => (isPattern(load) && load.meanWait?.((serviceTime * slots) / size)) || 0
+    const explained = waitWith(slots) / wait
+    if (!(explained > explainedShare)) return []
+    const tolerated = maxWaitFactor * holdingTime * Math.min(1, explained)
+    let size = Math.floor(slots) + 1
+    while (size < atWorst && waitWith(size) > tolerated) size = Math.ceil(1.1 * size)
+    return size
+  })
+  return { holdingTime, wait, enough: Math.min(atWorst, ...byLogs) }
 }
