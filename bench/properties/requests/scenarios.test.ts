@@ -108,11 +108,19 @@ describe.each(Object.keys(subjects))('a default run of %s', (subject) => {
       .map((time) => Math.round(1000 * time) / 1000)
       .toSorted((a, b) => a - b)
     writeFileSync(join(folder, `${name}.csv`), ['time (s)', ...times].join('\n'))
-    const { latency, throughput } = await measured(subject, name, `trace(${name}.csv time)`)
+    const { latency, throughput, horizon } = await measured(subject, name, `trace(${name}.csv time)`)
     expect(latency.estimate).toBeCloseTo(meanLatency(times), 5)
-    // The window may end one mean interarrival time, 0.3 % of the log, after the last arrival.
-    expect(Math.abs((throughput.estimate * departures(times).at(-1)!) / times.length - 1)).toBeLessThan(0.01)
+    // The window ends one mean interarrival time, 0.3 % of the log, after the last arrival.
+    expect(horizon / times.at(-1)!).toBeCloseTo(1.005, 2)
+    expect(throughput.estimate * horizon).toBeCloseTo(departures(times).filter((time) => time < horizon).length, 5)
     expect([...latency.flags, ...throughput.flags]).toEqual([])
+  })
+
+  it('measures a batch until its last request has ended', async () => {
+    const name = `${subject}-batch`
+    writeFileSync(join(folder, `${name}.csv`), `time (s)${'\n0'.repeat(50)}`)
+    const { throughput } = await measured(subject, name, `trace(${name}.csv time)`)
+    expect(throughput.estimate).toBeCloseTo(1 / work, 2)
   })
 
   it.each(cases)('covers spike %i and its backlog', async (number) => {
@@ -142,4 +150,49 @@ describe.each(Object.keys(subjects))('a default run of %s', (subject) => {
       const until = Math.max(result.horizon, pause.at + pause.for / (1 - base * work))
       expectMeanOf(() => meanLatency(poisson(random, base, 0, until), pause), result)
     })
+})
+
+describe('a log of a request each second for a minute', () => {
+  const write = (name: string, rows: readonly (readonly [time: number, work: number])[], study: object): string => {
+    writeFileSync(join(folder, `${name}.csv`), ['time (s),work (s)', ...rows].join('\n'))
+    writeFileSync(join(folder, `${name}.yaml`), JSON.stringify({ title: name, ...study }))
+    return join(folder, `${name}.yaml`)
+  }
+  const calm = Array.from({ length: 60 }, (_, i) => [i + 0.5, 0.5] as const)
+
+  it('has the rates of that minute, and the latencies of all requests, if one takes ten minutes', async () => {
+    const fix = { arrivalRate: 'trace(slow.csv time)', blocking: 'trace(slow.csv work)', cpu: 0 }
+    const { runs } = await sweep(write('slow', calm.with(30, [30.5, 600]), { model: 'threads/thread-pool', fix }))
+    const { horizon, responses } = runs[0]!
+    expect(horizon).toBe(60)
+    expect(responses['throughput']).toBeCloseTo(59 / 60, 9)
+    expect(responses['busyThreads']).toBeCloseTo((59 * 0.5 + 30) / 60, 9)
+    expect(responses['meanLatency']).toBeCloseTo((59 * 0.5 + 600) / 60, 9)
+  })
+
+  it('has the rates until its last request has ended, without a flag, if the horizon is Infinity', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(whole.csv time)', calls: 'web' },
+      web: { part: 'station', work: 2 },
+    }
+    const { summary } = await sweep(write('whole', calm, { system, run: { horizon: 'Infinity' } }))
+    expect(summary.find(({ metric }) => metric === 'clients.throughput')!.estimate).toBeCloseTo(60 / 120, 9)
+    expect(summary.flatMap(({ flags }) => flags).filter((flag) => flag === 'SHORT')).toEqual([])
+  })
+
+  it('gets a size for its burst that is enough, and at most two above the peak load', async () => {
+    // For 10 s, 20 more requests a second keep 10.5 servers busy.
+    const burst = Array.from({ length: 200 }, (_, i) => [20.5 + i / 20, 0.5] as const)
+    const warningsWith = async (servers: number): Promise<string[]> => {
+      const system = {
+        clients: { part: 'open-clients', rate: 'trace(burst.csv time)', calls: 'web' },
+        web: { part: 'station', servers, work: 0.5 },
+      }
+      const { runs } = await sweep(write('burst', [...calm, ...burst, [300.5, 0.5]], { system }))
+      return (runs[0]!.remarks ?? []).map(({ text }) => text)
+    }
+    const enough = Number(/web\.servers=(\d+) would be enough/.exec((await warningsWith(1)).join())?.[1])
+    expect(enough).toBeLessThanOrEqual(12)
+    expect(await warningsWith(enough)).toEqual([])
+  })
 })

@@ -83,6 +83,8 @@ function windowAt(model: Model, values: ParameterValues, stated: StatedWindow): 
   const scenario = scenarioOf(model, p)
   const isFixedWork = laws.ends?.(p) === true
   if (isFixedWork && endOfLoad(scenario) === undefined) return { ...fillIn(steadyWindow(model, values)), isWhole: true }
+  if (horizon === Infinity && endOfLoad(scenario) !== undefined)
+    return { warmUp: 0, horizon, isScenario: true, isWhole: true }
 
   const isStated = (warmUp ?? stated.horizon) !== undefined
   const usual = isStated ? fillIn({ warmUp: run.warmUp ?? 0, horizon: run.horizon }) : steadyWindow(model, values)

@@ -23,8 +23,8 @@ import { caught } from '../values/value-problem.ts'
 import { seenBacklog } from './seen-backlog.ts'
 import { holdsFor } from './copied.ts'
 import { keepCohorts } from '../metrics/cohort.ts'
-import { endOfLoad, scenarioOf } from './scenario.ts'
-import { drain, followRequests, isOfSteadyState } from './terminating.ts'
+import { endOfLoad, isBatch, scenarioOf } from './scenario.ts'
+import { averagesOverTime, drain, followRequests, isOfSteadyState } from './terminating.ts'
 
 export type { Run, RunOfStudy } from './run.ts'
 
@@ -194,8 +194,16 @@ export function* simulateInStretches(
     let stop = yield* recorder === undefined
       ? runUntil(horizon)
       : inBatches(recorder, { warmUp, end, horizon }, runUntil)
-    if (cohorts && stop === 'horizon' && horizon === endOfLoad(scenarioOf(model, resolved)))
-      stop = yield* drain(sim, cohorts, runUntil)
+    const scenario = cohorts && scenarioOf(model, resolved)
+    const readNow = (): RunResult['responses'] => partialResponses(model, readMetrics!, {}).responses ?? {}
+    let ofWindow: RunResult['responses'] | undefined
+    if (scenario && horizon === endOfLoad(scenario)) {
+      if (!isBatch(scenario)) {
+        if (stop === 'empty') sim.idleUntil(horizon)
+        else if (stop === 'horizon') ofWindow = readNow()
+      }
+      if (stop === 'horizon') stop = yield* drain(sim, cohorts, runUntil)
+    }
     audit(sim)
     const accounts = closeAccounts(sim, scripted)
     const given = readMetrics()
@@ -226,7 +234,7 @@ export function* simulateInStretches(
       ? yield* followRequests(model, sim, cohorts, atHorizon, runUntil)
       : atHorizon
     return {
-      responses,
+      responses: ofWindow ? { ...responses, ...averagesOverTime(model, sim, ofWindow, readNow) } : responses,
       ...trajectory,
       ...(remarks.length > 0 && { remarks }),
       ...(detail && { detail }),
@@ -317,7 +325,7 @@ function placeOfRun(
 function partialResponses(
   model: Model,
   readMetrics: () => Given,
-  { percentiles }: RunOfStudy,
+  { percentiles }: Pick<RunOfStudy, 'percentiles'>,
 ): Pick<SoFar, 'responses'> {
   try {
     return { responses: checkResponses(model, readMetrics(), percentiles).responses }

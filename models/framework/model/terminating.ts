@@ -1,10 +1,11 @@
 /**
  * The end of a terminating run. All its metrics are read at the horizon. The run then goes on, under the same load,
  * until the requests that began in the window have ended, and their latencies and success rates replace those read.
- * If the load itself ends at the horizon, as a log does, the metrics are read only when its backlog has drained.
+ * A percentile is matched with an account by its observations, and a mean by its value. Any other time is that of the
+ * jobs that ended in the window, and keeps its warnings about open ones.
  *
- * A model is asked for its responses only once. So a percentile is matched with an account by its observations, and a
- * mean by its value. Any other time is that of the jobs that ended in the window, and keeps its warnings about open ones.
+ * If the load itself ends at the horizon, as a log does, no later job can enter a statistic. The metrics are then read
+ * again when the backlog has drained, and only rates and time averages keep their values of the window.
  *
  * @source Law, Simulation Modeling and Analysis, 9.3 and 9.4.
  */
@@ -22,7 +23,7 @@ import { countsFailures, type Given, quantileOfAll, tallyOf } from './responses.
 const furtherHorizons = 4
 /** How often in each horizon the run is asked whether it may end. */
 const checksPerHorizon = 256
-/** The same while a backlog drains. That time is measured, so a late check would lower the rates. */
+/** The same while a backlog drains. That time is measured for a batch, so a late check would lower its rates. */
 const checksWhileDraining = 4096
 
 /** What a run has measured by the horizon. */
@@ -62,6 +63,25 @@ export function* drain(
     if (backlog() < least.backlog) least = { backlog: backlog(), time: sim.now, events: sim.executed }
   }
   return stop
+}
+
+/**
+ * The rates and time averages among some responses: those that change while only the clock advances, other than times.
+ * The run cannot go on after this.
+ */
+export function averagesOverTime(
+  { metrics }: Model,
+  sim: Simulation,
+  responses: Measured['responses'],
+  read: () => Measured['responses'],
+): Measured['responses'] {
+  const before = read()
+  sim.idleUntil(sim.now * (1 + 1e-6))
+  const after = read()
+  const hasChanged = (name: string): boolean => Math.abs(after[name]! - before[name]!) > 1e-12 * Math.abs(before[name]!)
+  return Object.fromEntries(
+    Object.entries(responses).filter(([name]) => metrics[declaredName(name)]!.unit !== 's' && hasChanged(name)),
+  )
 }
 
 /** Follows the requests of the window to their end, and returns the results with their latencies. */
