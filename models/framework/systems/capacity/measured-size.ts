@@ -1,6 +1,7 @@
 import type { Flow, Overload } from '../../model/load.ts'
 import { isPattern } from '../../parameters/arrivals/arrival-kinds.ts'
 import { loadsIn } from '../../parameters/widened.ts'
+import { smallest } from '../../values/extremes.ts'
 import { allCopiesOf, isSizedByCopies, slotsOfCopy } from '../parts/system-parts.ts'
 import { imbalanceOf, type RunFindings } from './bottleneck.ts'
 import { copiesDownForGood, lastingOutages, withSpares } from './copies-down.ts'
@@ -175,5 +176,5 @@ export function burstsAt(part: string, findings: RunFindings): Bursts | undefine
     while (size < atWorst && waitWith(size) > tolerated) size = Math.ceil(1.1 * size)
     return size
   })
-  return { holdingTime, wait, enough: Math.min(atWorst, ...byLogs) }
+  return { holdingTime, wait, enough: smallest([atWorst, ...byLogs]) }
 }
