@@ -179,7 +179,8 @@ export function powerTexts(ticks: readonly number[], isLog: boolean): ReadonlyMa
 /** Letters of the longest power of ten that is shorter than the number itself: −2.5×10⁻¹². */
 const longestPower = 10
 
-function powerText(value: number): string {
+/** A number as a multiple of a power of ten: 2.5×10⁻¹². */
+export function powerText(value: number): string {
   const [digits = '', exponent = '0'] = toDigits(value, 6).toExponential().split('e')
   const power = `10${Array.from(String(Number(exponent)), (sign) => superscripts[sign] ?? '').join('')}`
   if (value === 0) return '0'

@@ -219,7 +219,7 @@ function LoadField({ read, load, refusal, found, onChange }: LoadFieldProps) {
 }
 
 /** The title of a drawing, and the ways back from it. */
-function Heading({ drawing: { sheet, isResumed, startAgain } }: { readonly drawing: Drawing }) {
+function Heading({ drawing: { sheet, isResumed, isStored, startAgain } }: { readonly drawing: Drawing }) {
   const { text, read, undo, redo } = sheet
   const title = String(read.content.title ?? '') || 'My system'
   useEffect(() => void (document.title = `${title} – Meanwhile`), [title])
@@ -228,8 +228,12 @@ function Heading({ drawing: { sheet, isResumed, startAgain } }: { readonly drawi
       // Fields have an undo of their own.
       const isTyping = (event.target as Element).matches('textarea, input[type=text], input[type=search]')
       if (isTyping || !(event.ctrlKey || event.metaKey)) return
-      if (event.key.toLowerCase() === 'z') (event.shiftKey ? redo : undo)?.()
-      else if (event.key === 'y' && event.ctrlKey) redo?.()
+      const isZ = event.key.toLowerCase() === 'z'
+      if (!isZ && !(event.key === 'y' && event.ctrlKey)) return
+      // The browser would also undo the last typing, in whichever field that was.
+      event.preventDefault()
+      const step = isZ && !event.shiftKey ? undo : redo
+      step?.()
     }
     addEventListener('keydown', listen)
     return () => removeEventListener('keydown', listen)
@@ -239,10 +243,9 @@ function Heading({ drawing: { sheet, isResumed, startAgain } }: { readonly drawi
       <div>
         <h1>{title}</h1>
         <p>
-          {isResumed
-            ? 'This is your last drawing, as you left it.'
-            : 'Add parts, and find the load at which it breaks.'}
+          {isResumed ? 'This is your drawing, as you left it.' : 'Add parts, and find the load at which it breaks.'}
         </p>
+        {!isStored && <p role="alert">This browser has not stored your drawing. To keep it, press “Save the file”.</p>}
       </div>
       <div class="acts">
         <button type="button" disabled={undo === undefined} onClick={undo}>

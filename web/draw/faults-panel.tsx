@@ -1,6 +1,7 @@
 import { useRef, useState } from 'preact/hooks'
 import type { FaultOf } from '../../models/framework/parameters/faults/part-faults.ts'
 import { Select } from '../select.tsx'
+import { useDiscard } from '../fields/drafts.ts'
 import { TextField } from '../fields/field.tsx'
 import { partLabel } from '../words.ts'
 import { listed } from '../words/labels.ts'
@@ -78,15 +79,8 @@ interface FaultLineProps extends Pick<FaultsPanelProps, 'sheet' | 'window'> {
 }
 
 function FaultLine({ sheet: { read, edit }, window, fault, index, onRemove }: FaultLineProps) {
-  const [draft, setDraft] = useState<{ key: string; text: string; problem: string | undefined } | undefined>()
   const label = faultLabels[fault.kind] ?? fault.kind
   const set = (key: string, value: unknown): void => edit((text) => withFaultValue(text, index, key, value))
-  const write = (key: string, text: string): void => {
-    const value = text.trim() === '' ? undefined : text.trim()
-    const problem = faultProblem(fault, key, value, window)
-    setDraft({ key, text, problem })
-    if (problem === undefined) set(key, value)
-  }
   const struck = partsOfFault(fault).join()
   const targets = targetsOf(read, fault.kind).flatMap((name) => {
     const copies = read.parts[name]!.copies === undefined ? 0 : Math.min(mostCopies, copiesOf(read, name))
@@ -113,13 +107,12 @@ function FaultLine({ sheet: { read, edit }, window, fault, index, onRemove }: Fa
       {fields.map(([key, words]) => (
         <label key={key}>
           {words}
-          <TextField
+          <FaultField
             id={`fault-${index}-${key}`}
             placeholder={defaults[key]}
-            value={draft?.key === key ? draft.text : String(fault[key] ?? '')}
-            problem={draft?.key === key ? draft.problem : undefined}
-            onWrite={(text) => write(key, text)}
-            onBlur={() => setDraft(undefined)}
+            value={fault[key]}
+            problemOf={(value) => faultProblem(fault, key, value, window)}
+            onChange={(value) => set(key, value)}
           />
         </label>
       ))}
@@ -130,6 +123,44 @@ function FaultLine({ sheet: { read, edit }, window, fault, index, onRemove }: Fa
         <small class="quiet">In the study file: {rest.map((key) => `${key}: ${String(fault[key])}`).join(', ')}</small>
       )}
     </div>
+  )
+}
+
+interface FaultFieldProps {
+  readonly id: string
+  readonly placeholder: string | undefined
+  /** Undefined stands for an empty field. */
+  readonly value: unknown
+  readonly problemOf: (value: string | undefined) => string | undefined
+  readonly onChange: (value: unknown) => void
+}
+
+/** As in other fields, invalid text stays with its error, and the value returns to what it was before the typing. */
+function FaultField({ id, placeholder, value, problemOf, onChange }: FaultFieldProps) {
+  const [draft, setDraft] = useState<{ text: string; problem: string | undefined; before: unknown } | undefined>()
+  useDiscard(() => setDraft(undefined))
+  const write = (text: string): void => {
+    const typed = text.trim() || undefined
+    const { before } = draft ?? { before: value }
+    const problem = problemOf(typed)
+    setDraft({ text, problem, before })
+    // An empty field takes effect when it is left: to remove its key would remove its comment too.
+    const next = problem === undefined ? (typed ?? before) : before
+    if (next !== value) onChange(next)
+  }
+  const finish = (): void => {
+    if (draft === undefined || draft.problem !== undefined) return
+    if (draft.text.trim() === '') onChange(undefined)
+    setDraft(undefined)
+  }
+  return (
+    <TextField
+      {...{ id, placeholder }}
+      value={draft?.text ?? String(value ?? '')}
+      problem={draft?.problem}
+      onWrite={write}
+      onBlur={finish}
+    />
   )
 }
 

@@ -21,16 +21,21 @@ export function storedDrawings(): Map<string, string> {
 /** Makes the browser ask before it leaves the page. */
 const askFirst = (event: Event): void => event.preventDefault()
 
-/** @param replaced the text that may be overwritten; any other under the key moves to a new key */
-export function storeDrawing(key: string, text: string, replaced?: string): void {
+/**
+ * @param replaced the text that may be overwritten; any other under the key moves to a new key
+ * @returns whether the browser has stored it
+ */
+export function storeDrawing(key: string, text: string, replaced?: string): boolean {
   try {
     const stored = localStorage.getItem(key)
     if (stored !== null && stored !== replaced) localStorage.setItem(newKey(), stored)
     localStorage.setItem(key, text)
     removeEventListener('beforeunload', askFirst)
+    return true
   } catch {
     // Refused or full. The address holds the drawing, but not its code.
     addEventListener('beforeunload', askFirst)
+    return false
   }
 }
 

@@ -18,6 +18,8 @@ export interface Drawing {
   readonly link: string
   /** Whether the text is the last drawing in this browser, unchanged since the page was opened. */
   readonly isResumed: boolean
+  /** False if the browser has refused to store the last change. */
+  readonly isStored: boolean
   /** The drawing that it is compared with. */
   readonly kept: Content | undefined
   /** Makes the present drawing the one that later changes are compared with. */
@@ -48,8 +50,9 @@ export function useDrawing(given: string | undefined, opened: View | undefined):
   const [view, setView] = useState<View>(opened ?? { set: {} })
   /** What "Start again" has put away, for Undo. */
   const left = useRef<{ readonly text: string; readonly view: View } | undefined>(undefined)
+  const [isStored, setIsStored] = useState(true)
   const sheet = useSheet(first.text, (text) => {
-    storeDrawing(first.key, text, replaceable.current)
+    setIsStored(storeDrawing(first.key, text, replaceable.current))
     replaceable.current = text
     if (text !== left.current?.text) return
     setView(left.current.view)
@@ -69,6 +72,7 @@ export function useDrawing(given: string | undefined, opened: View | undefined):
     sheet,
     link,
     isResumed: given === undefined && sheet.text === first.text && first.text !== beginning,
+    isStored,
     kept,
     keep: () => setView({ ...view, kept: { drawing: base } }),
     chart: view.chart,
@@ -123,7 +127,10 @@ function useStretch(): () => boolean {
     const options = { capture: true, signal: over.signal }
     const end = (): void => void (editedAt.current = -Infinity)
     for (const type of ['pointerdown', 'focusout']) addEventListener(type, end, options)
-    addEventListener('keydown', ({ key }) => /^(Arrow|Page|Home|End|Enter)/.test(key) && end(), options)
+    // A shortcut may select all, cut or paste.
+    const isCommand = ({ key, ctrlKey, metaKey }: KeyboardEvent): boolean =>
+      ctrlKey || metaKey || /^(Arrow|Page|Home|End|Enter)/.test(key)
+    addEventListener('keydown', (event) => isCommand(event) && end(), options)
     return () => over.abort()
   }, [])
   return () => {

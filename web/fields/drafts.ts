@@ -1,5 +1,14 @@
-/** Tells the fields to drop what was typed into them but not accepted. */
-export const drafts = new EventTarget()
+import { useEffect } from 'preact/hooks'
 
-/** For a button that sets all values at once, such as Reset or Undo. */
+const drafts = new EventTarget()
+
+/** Tells the fields to drop what was typed into them but not accepted. For a button that sets all values at once, such as Reset or Undo. */
 export const discardDrafts = (): void => void drafts.dispatchEvent(new Event('discard'))
+
+/** @param discard is called at each `discardDrafts`; only that of the first render is kept */
+export function useDiscard(discard: () => void): void {
+  useEffect(() => {
+    drafts.addEventListener('discard', discard)
+    return () => drafts.removeEventListener('discard', discard)
+  }, [])
+}

@@ -7,7 +7,7 @@
  * @module
  */
 import type { InputHTMLAttributes } from 'preact'
-import { useEffect, useId, useLayoutEffect, useMemo, useState } from 'preact/hooks'
+import { useId, useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { Parameter, Parameters, PlainValue } from '../../models/framework/parameters/parameter.ts'
 import { defaultOf } from '../../models/framework/parameters/defaults.ts'
 import { type Groups, inGroups } from '../../models/framework/parameters/parameter-groups.ts'
@@ -16,7 +16,7 @@ import { policyFileOf } from '../../models/framework/model/policy/policy.ts'
 import { Select } from '../select.tsx'
 import { choiceInWords } from '../words.ts'
 import { meantBy, parsed, typedOf } from '../words/values.ts'
-import { drafts } from './drafts.ts'
+import { useDiscard } from './drafts.ts'
 import { placeAmong, stopsOf } from './slider-range.ts'
 import './field.css'
 import { toDigits } from '../../models/framework/values/numbers.ts'
@@ -246,11 +246,7 @@ function Written({
     parsed(parameter, problem === undefined ? meantBy(parameter, text) : before)
   // A value that is set elsewhere replaces what was typed.
   useLayoutEffect(() => setDraft((now) => (now && valueOf(now) === plain ? now : undefined)), [plain])
-  useEffect(() => {
-    const discard = (): void => setDraft(undefined)
-    drafts.addEventListener('discard', discard)
-    return () => drafts.removeEventListener('discard', discard)
-  }, [])
+  useDiscard(() => setDraft(undefined))
   const write = (text: string): void => {
     const before = draft?.before ?? value
     try {

@@ -1,5 +1,6 @@
 import { type ShownUnit, shownUnit } from '../../analysis/chart/units.ts'
-import type { MetricDescription } from '../../analysis/record.ts'
+import { replicates } from '../../analysis/compare/compare-metric.ts'
+import type { MetricDescription, RunRecord } from '../../analysis/record.ts'
 import { pairedDifference } from '../../analysis/statistics/paired-difference.ts'
 import type { SummaryRow } from '../../analysis/summary.ts'
 import type { Results } from '../../experiments/api/results.ts'
@@ -55,13 +56,14 @@ const meanings: readonly (readonly [flag: string, words: string])[] = [
 const mostMoreFailures = 0.01
 
 /** @param kept the results of the setting that is compared with */
-export function findingOf(model: Model, { name }: MetricDescription, results: Results, kept?: Results): Finding {
+export function findingOf(model: Model, metric: MetricDescription, results: Results, kept?: Results): Finding {
+  const { name } = metric
   const found = rowOf(results, name)
   const theory = rowOf(results, name, true)
   const before = kept && rowOf(kept, name)
   const values = [found, theory, before].flatMap((row) => row?.estimate ?? [])
   const [failed = 0, failedBefore = 0] = [found, before].map((row) => unansweredOf(row ?? {}))
-  const difference = kept && differenceOf(name, results, kept)
+  const difference = kept && uncertain(found) && uncertain(before) && differenceOf(metric, results, kept)
   return {
     estimate: uncertain(found),
     closedForm: theory?.estimate,
@@ -121,14 +123,22 @@ function isApart(found: SummaryRow | undefined, theory: SummaryRow | undefined):
   return isOutside && Math.abs(found.estimate - theory.estimate) > 0.01 * Math.abs(theory.estimate)
 }
 
-function differenceOf(name: string, results: Results, kept: Results): Uncertain | undefined {
-  const others = new Map(kept.runs.map(({ replication, responses }) => [replication, responses[name]]))
-  const pairs = results.runs
-    .map(({ replication, responses }) => [responses[name], others.get(replication)] as const)
-    .filter((pair): pair is readonly [number, number] => pair.every((value) => Number.isFinite(value)))
-  if (pairs.length < 3) return undefined
-  const now = pairs.map(([one]) => one)
-  const before = pairs.map(([, other]) => other)
-  const { mean, halfWidth } = pairedDifference(now, before, results.description.confidence)
+/** The difference of the estimates, from the replications that both settings have. */
+function differenceOf(metric: MetricDescription, results: Results, kept: Results): Uncertain | undefined {
+  const withValue = ({ runs }: Results): Map<number, RunRecord> =>
+    new Map(
+      runs.filter(({ responses }) => Number.isFinite(responses[metric.name])).map((run) => [run.replication, run]),
+    )
+  const sides = [results, kept].map(withValue)
+  const paired = [...sides[0]!.keys()].filter((replication) => sides[1]!.has(replication))
+  if (paired.length < 3) return undefined
+  const [now, before] = sides.map((runs) =>
+    replicates(
+      metric,
+      paired.map((replication) => runs.get(replication)!),
+    ),
+  )
+  if (typeof now !== 'object' || typeof before !== 'object') return undefined
+  const { mean, halfWidth } = pairedDifference(now.values, before.values, results.description.confidence)
   return { value: mean, half: halfWidth }
 }

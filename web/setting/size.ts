@@ -9,6 +9,9 @@ import { toDigits } from '../../models/framework/values/numbers.ts'
 /** Arrivals in one run. So many take a browser about a minute. */
 const mostArrivals = 1e8
 
+/** The page plans and summarises all replications on its own thread. */
+const mostReplications = 1e4
+
 /** By the unit of a parameter. A page runs several replications at once, within a few gigabytes. */
 const most: Readonly<Record<string, number>> = { leechers: 1e4, peers: 3e5, nodes: 3e5, clients: 1e6, copies: 1e5 }
 
@@ -29,9 +32,11 @@ export function refuseTooLarge(study: Study): void {
   const p = resolvedPoint(model, points[0]!)
   const horizon = Math.min(replicationOf(study, 0).horizon, model.laws?.endsAt?.(p) ?? Infinity)
   const patterns = new Map(loadsIn(p))
-  const refuse = (name: string, limit: string): never => {
-    throw source.error(pathOf(study, name), `The explorer takes at most ${limit}. For more, use meanwhile run.`)
+  const refuse = (name: string, limit: string, path = pathOf(study, name)): never => {
+    throw source.error(path, `The explorer takes at most ${limit}. For more, use meanwhile run.`)
   }
+  if (study.rules.replications.min > mostReplications)
+    refuse('replications', `${written(mostReplications)} replications`, ['run', 'replications'])
   for (const [name, { unit }] of Object.entries(model.parameters)) {
     const value = Number(p[name])
     if (value > (most[unit] ?? Infinity) && value < Infinity) refuse(name, `${written(most[unit]!)} ${unit}`)

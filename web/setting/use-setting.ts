@@ -3,6 +3,9 @@ import { useRef } from 'preact/hooks'
 import { withoutUnused } from '../../experiments/study/factors/read-free-factors.ts'
 import { refuseMissingUnits } from '../../experiments/study/factors/stated-values.ts'
 import { missesScenario, withoutWindow } from '../../experiments/study/run-settings/default-windows.ts'
+import { checkShape } from '../../experiments/study/schema/check-shape.ts'
+import { sourceOfObject } from '../../experiments/study/study-object.ts'
+import { Place } from '../../experiments/study/text/place.ts'
 import type { PlainValue } from '../../models/framework/parameters/parameter.ts'
 import { policyPathsIn } from '../../models/framework/model/policy/policy.ts'
 import type { Model } from '../../models/framework/model/definition.ts'
@@ -63,6 +66,8 @@ async function readWhole(content: Content): Promise<Whole> {
  * @throws {StudyError} for the first problem
  */
 export async function settingOf(given: Content, replication?: number, opened?: Content): Promise<Setting> {
+  // Views also read keys that are no part of one setting, such as `charts`.
+  checkShape(new Place(sourceOfObject(given)))
   const { measure, levels, free, model } = await wholeOf(given)
   const computed = await derivedOf(given, free, model)
   const one = await withoutOtherPolicies(withoutUnused(oneSetting(given, measure), free), model)

@@ -7,7 +7,8 @@ import { shownRows } from '../../analysis/chart/wording.ts'
 import { mayBeWrong, unansweredOf, wrongOf } from '../../analysis/doubts.ts'
 import { largest, smallest } from '../../models/framework/values/extremes.ts'
 import type { Model } from '../../models/framework/model/definition.ts'
-import { metricLabel, parameterLabel, valueInWords } from '../words.ts'
+import { resolvedPoint } from '../../models/framework/model/resolve.ts'
+import { metricLabel, parameterLabel, partLabel, valueInWords } from '../words.ts'
 import { perCent } from '../words/amounts.ts'
 import { numberText } from '../words/estimates.ts'
 import { listed, withSmall } from '../words/labels.ts'
@@ -87,6 +88,20 @@ export function absenceOf(model: Model, { chart, figure, standing, isPublished }
   const numbers = figure.levels.map(Number)
   const isBetween = !figure.hasCategories && Number(x) > smallest(numbers) && Number(x) < largest(numbers)
   return isBetween ? undefined : `This setting (${now(chart.x)}) lies outside the chart.`
+}
+
+/** Which parts of a system stay overloaded in a sweep, and at how many of its points; empty if none does. */
+export function overloadsOf({ swept: { study, variant }, isPublished }: Shown): string {
+  const { model, points, description } = study
+  // The points of variants belong to different models.
+  const overloads = (isPublished || variant !== undefined ? [] : points).flatMap(
+    (point) => model.overloads?.(resolvedPoint(model, point), description.horizon) ?? [],
+  )
+  const lasting = overloads.filter(({ until, isHidden }) => until === undefined && !isHidden)
+  return Array.from(
+    Map.groupBy(lasting, ({ part }) => part),
+    ([part, { length }]) => `${partLabel(part)}: overloaded at ${length} of ${points.length} points.`,
+  ).join(' ')
 }
 
 /** Curves that one sentence compares, at most. */

@@ -56,7 +56,11 @@ export function firstSweep(setting: Setting, published: Swept | undefined, chart
   const x = [chart?.x, numeric, ...names].find(isParameter)
   const metrics = study.description.metrics.map(({ name }) => name)
   const shown = chart === undefined ? [] : [...chartMetrics(chart), ...yNames(chart)]
-  const metric = [...shown, ...mainMetrics(content, study.model), ...metrics].find((name) => metrics.includes(name))!
+  const main = mainMetrics(content, study.model)
+  // Unless the study asks for it, the success rate gives way to the latency, whose chart shows the failures too.
+  const isAsked = (content.lesson ?? content.charts ?? content.measure) !== undefined
+  const latency = isAsked ? [] : main.slice(0, 1).map((name) => name.replace(/\.success$/, '.meanLatency'))
+  const metric = [...shown, ...latency, ...main, ...metrics].find((name) => metrics.includes(name))!
   return {
     x: chart?.kind === 'timeseries' || x === undefined ? undefined : suggested(setting, published, x, many),
     metric,

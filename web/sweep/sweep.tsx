@@ -19,7 +19,16 @@ import { mainMetrics } from '../setting/opening.ts'
 import { type Asked, mostPoints, type OwnSweep, readAsked, sweepContent, writtenAsked } from './asked.ts'
 import { Fields } from './fields.tsx'
 import { SaveChart, ValuesAndFiles } from './keep.tsx'
-import { absenceOf, chartNames, comparisonOf, headingOf, isOfOther, methodOf, subtitleOf } from './notes.ts'
+import {
+  absenceOf,
+  chartNames,
+  comparisonOf,
+  headingOf,
+  isOfOther,
+  methodOf,
+  overloadsOf,
+  subtitleOf,
+} from './notes.ts'
 import { loadPublished, type Swept } from './published.ts'
 import { chartSvg, paperTable, type Shown, shownOf, studyYaml, tableCsv } from './shown.ts'
 import { firstSweep, sweepOver } from './suggestions.ts'
@@ -287,8 +296,10 @@ function Captioned({ shown, isOutdated, isBusy, onSweep }: CaptionedProps) {
   const { model } = shown
   const isOld = isOutdated || isOfOther(shown.standing)
   const absence = absenceOf(model, shown)
+  const overloads = useMemo(() => overloadsOf(shown), [shown.swept.study])
   return (
     <figure class={isOld ? 'other-setting' : undefined} aria-busy={isBusy}>
+      {overloads !== '' && <p class="trouble">{overloads}</p>}
       <p class="small quiet">{subtitleOf(model, shown)}</p>
       {shown.figure ? (
         <Chart figure={shown.figure} />

@@ -1,4 +1,4 @@
-import { powerTexts } from '../../analysis/chart/scales.ts'
+import { powerText } from '../../analysis/chart/scales.ts'
 import { shownUnit } from '../../analysis/chart/units.ts'
 import { behind, figure } from './amounts.ts'
 import { toDigits } from '../../models/framework/values/numbers.ts'
@@ -7,9 +7,7 @@ import { toDigits } from '../../models/framework/values/numbers.ts'
 export function numberText(value: number, digits = 6): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? '–' : figure(value)
   const size = Math.abs(value)
-  const rounded = toDigits(value, digits)
-  const power = size >= 1e7 || size < 1e-4 ? powerTexts([rounded], true)?.get(rounded) : undefined
-  return power ?? figure(value, digits)
+  return size >= 1e7 || size < 1e-4 ? powerText(toDigits(value, digits)) : figure(value, digits)
 }
 
 /** The same with the unit in which it is short. */
