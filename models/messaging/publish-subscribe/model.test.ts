@@ -52,7 +52,10 @@ describe('a subscriber that polls', () => {
 })
 
 describe('its parameters', () => {
-  it('have no more subscribers than nodes', () => {
-    expect(() => resolveParameters(model, { nodes: 5, subscribers: 6 })).toThrow(/subscribers = 6: expected at most/)
+  it('have no more subscribers than the nodes of a broadcast, and any number otherwise', () => {
+    expect(() => resolveParameters(model, { style: 'broadcast', nodes: 5, subscribers: 6 })).toThrow(
+      /subscribers = 6: expected at most/,
+    )
+    expect(resolveParameters(model, { style: 'polling', subscribers: 500 }).values['subscribers']).toBe(500)
   })
 })

@@ -28,16 +28,17 @@ export default defineModel({
   theory: formulas,
   laws: { load, queues },
   run: { warmUp: 100, horizon: 5100, replications: 10 },
-  check: ({ subscribers, nodes }) =>
-    subscribers > nodes ? `subscribers = ${subscribers}: expected at most nodes = ${nodes}` : undefined,
+  check: ({ style, subscribers, nodes }) =>
+    style === 'broadcast' && subscribers > nodes
+      ? `subscribers = ${subscribers}: expected at most nodes = ${nodes}`
+      : undefined,
   build(sim, p) {
     const seen = receiversOf(sim, p)
-    const subscribers = new Set(sim.stream('subscriptions').sampleIndices(p.nodes, p.subscribers))
-    const receivers = Array.from({ length: p.nodes }, (_, i) => i)
-      .filter((i) => p.style === 'broadcast' || subscribers.has(i))
-      .map((i) =>
-        p.style === 'polling' ? seen.asking(`node ${i}`, p.pollInterval) : seen.told(`node ${i}`, subscribers.has(i)),
-      )
+    const reached = p.style === 'broadcast' ? p.nodes : p.subscribers
+    const subscribers = new Set(sim.stream('subscriptions').sampleIndices(reached, p.subscribers))
+    const receivers = Array.from({ length: reached }, (_, i) =>
+      p.style === 'polling' ? seen.asking(`node ${i}`, p.pollInterval) : seen.told(`node ${i}`, subscribers.has(i)),
+    )
     const all = new FanOut(sim, { name: 'all', calls: receivers })
 
     const events = sim.counter('events')
