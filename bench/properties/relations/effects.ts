@@ -49,8 +49,9 @@ export class Effects {
       if (other === undefined || other.values[name] === trial.values[name]) continue
       const run = other.run(window)
       const hasEffect = JSON.stringify(run.responses) !== JSON.stringify(usual.responses)
+      const isExempt = [trial, other].some((one) => exemption('no effect', one, `${name} changes nothing`))
       const isNamed = trial.names(name) || other.names(name)
-      if (isNamed && hasEffect)
+      if (isNamed && hasEffect && !isExempt)
         breaches.push(`${name} is said to have no effect, but ${String(other.values[name])} has one`)
       if (isNamed || speaksOf(name, usual) || speaksOf(name, run) || exemption('no effect', trial, name)) continue
       this.changes.set(name, [...(this.changes.get(name) ?? []), { modes, hasEffect }])

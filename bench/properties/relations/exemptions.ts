@@ -94,6 +94,19 @@ const exemptions: readonly Exemption[] = [
   },
   {
     relations: ['no effect'],
+    only: ['clients.size changes nothing'],
+    when: (p) => !String(p['clients.size']).startsWith('deterministic'),
+    why: 'sizes are drawn from the stream of the keys, so a random size changes the keys of a run, but not their distribution',
+  },
+  {
+    models: ['rpc/retries'],
+    relations: ['no effect'],
+    only: ['outageServers changes nothing'],
+    when: (p) => p['outageServers'] === p['servers'],
+    why: 'this value is named because it leaves the outage without effect, which other values do not',
+  },
+  {
+    relations: ['no effect'],
     only: ['like'],
     why: 'a preset only gives other parameters their defaults',
   },
@@ -113,7 +126,16 @@ const exemptions: readonly Exemption[] = [
   {
     models: ['servers/organisation'],
     relations: ['no effect'],
-    only: ['extraBacklog', 'synRetries', 'lastSynWaits', 'synTimeout', 'synLinear', 'connectTimeout', 'timerTick'],
+    only: [
+      'extraBacklog',
+      'synCost',
+      'synRetries',
+      'lastSynWaits',
+      'synTimeout',
+      'synLinear',
+      'connectTimeout',
+      'timerTick',
+    ],
     when: (p) =>
       p['like'] === 'linux' && ((p['backlog'] === 'unlimited' && p['backlogCap'] !== 1) || p['synRetries'] > 3),
     why: 'a short run neither fills the backlog of Linux nor reaches its last SYN',

@@ -168,7 +168,23 @@ const agreesWithTheory: Relation = (drawn, subject, random) => {
     responses[name] === 0 &&
     times.some((other) => expected[name]! < rareWait * expected[other]!)
   const seen = metrics.filter((name) => expected[name] === 0 || !isUnseen(name))
-  const found = differencesOfMeans(routeOf(trial, ample), () => expected, seen, tolerance.theory)
+  const route = routeOf(trial, ample)
+  const isRatio = (name: string): boolean => trial.model.metrics[name]!.ratio !== undefined
+  // The mean of the runs' own ratios is biased. So the numerator is compared with the denominator times the closed form.
+  const ofRatios = seen.filter(isRatio).flatMap((name) => {
+    const [over, under] = trial.model.metrics[name]!.ratio!
+    const byTheory: Route = (replication) => ({ [over]: expected[name]! * route(replication)[under]! })
+    return differencesOfMeans(route, byTheory, [over], tolerance.theory).map((text) => `for ${name}, ${text}`)
+  })
+  const found = [
+    ...differencesOfMeans(
+      route,
+      () => expected,
+      seen.filter((name) => !isRatio(name)),
+      tolerance.theory,
+    ),
+    ...ofRatios,
+  ]
   return found.length === 0 ? [] : [`${found.join('; ')}, at ${String(trial)}`]
 }
 

@@ -188,9 +188,11 @@ const rpc: Subject = {
   latencies(p) {
     const losses = { requestLoss: 0.1, replyLoss: 0.1, ackLoss: 0.1 }
     const lineValues = { latency: '5ms', delaySpread: '0s', bandwidth: 'unlimited', linkQueue: 'unlimited', ...losses }
-    if (p['hedgeAfter'] !== 'unlimited' && p['hedgeCancel'])
-      return 'on a network, a cancellation is a message that can be lost'
-    return { own: lineValues, network: { 'network.latency': '5ms', 'network.loss': 0.1 } }
+    const isLost = 'on a network, a cancellation is a message that can be lost'
+    if (p['hedgeAfter'] !== 'unlimited' && p['hedgeCancel']) return isLost
+    // gRPC cancels the reply to a call that has timed out.
+    const except = p['like'] === 'grpc' ? { replies: isLost, lateReplies: isLost } : {}
+    return { own: lineValues, network: { 'network.latency': '5ms', 'network.loss': 0.1 }, except }
   },
   balances: rpcBalances,
 }

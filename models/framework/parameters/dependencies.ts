@@ -87,7 +87,9 @@ export function idleParameters(
       rival === undefined
         ? `"${prefix}${name}" has no effect while ${prefix}${other} is ${write(values[other]!)}: it needs ${needed}.`
         : `"${prefix}${name}" needs ${needed}, and "${prefix}${rival}" needs ${present}. Remove one of them.`
-    const switches = new Map(missing.flatMap((one) => (isStated(one[0]) ? [] : switchFor(parameters, one, prefix))))
+    // A preset is no switch: it would change much else.
+    const open = missing.filter(([one]) => one !== 'like' && !isStated(one))
+    const switches = new Map(open.flatMap((one) => switchFor(parameters, one, prefix)))
     const asks = switches.size === 1 && asksForSwitch(parameters[name]!, values[name]!, isDefault)
     return [{ ...found, needs: asks ? Object.fromEntries(switches) : undefined, text }]
   })

@@ -204,6 +204,8 @@ const inSwarm = { distribution: 'swarm' }
 const hasSeveralSources = [inSwarm, { initialSeeds: { not: 1 } }]
 
 const inBlocks = { transferUnit: ['auto', 'block'] }
+/** A piece of one block arrives whole or not at all. */
+const hasPartialPieces = [{ blocksPerPiece: { not: 1 } }, { transferUnit: 'piece' }, { client: 'libtorrent' }]
 
 /** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
@@ -222,7 +224,9 @@ export const dependsOn = {
   pipeline: inBlocks,
   roundTrip: inBlocks,
   endGame: hasSeveralSources.map((setting) => ({ ...inBlocks, ...setting })),
-  strictPriority: hasSeveralSources,
+  strictPriority: hasSeveralSources.flatMap((sources) =>
+    hasPartialPieces.map((setting) => ({ ...sources, ...setting })),
+  ),
   pieceSelection: [...hasSeveralSources, { client: 'libtorrent' }],
   smartSeed: hasSeveralSources,
   randomFirst: [{ pieceSelection: 'rarest' }, { client: 'libtorrent', pieceSelection: { not: 'in-order' } }],

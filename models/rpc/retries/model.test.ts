@@ -242,6 +242,13 @@ describe('the shape of the results', () => {
 })
 
 describe('its parameters', () => {
+  it("take ackSize for gRPC's cancellations, and otherwise as a wish for acknowledgements", () => {
+    const idleAt = (given: Record<string, PlainValue>) =>
+      idleSettings(model, [resolveParameters(model, given).values], (name) => name in given)
+    expect(idleAt({ ackSize: 80, like: 'grpc' })).toEqual([])
+    expect(idleAt({ ackSize: 80 })).toMatchObject([{ needs: { semantics: 'exactly-once' } }])
+  })
+
   const problem = (given: Given) => () => resolveParameters(model, { ...plain, ...given })
 
   it('have caps that are not below what they cap', () => {

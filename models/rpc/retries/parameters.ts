@@ -74,7 +74,10 @@ const ownParameters = {
   bandwidth: bandwidth('10Mbps', 'Bandwidth per direction, shared by all clients, or unlimited.', orUnlimited),
   linkQueue: count('unlimited', 'packets', 'Size of the drop-tail queue of each link.', { min: 0 }),
   ...sizes,
-  ackSize: bytes(40, 'Size on the wire of the acknowledgement with which the client confirms a reply.'),
+  ackSize: bytes(
+    40,
+    'Size on the wire of the acknowledgement with which the client confirms a reply, and of a cancellation.',
+  ),
   timeout: duration('100ms', 'Time-out of the first attempt of a call, T0.', { above: 0, unlimited: true }),
   timeoutFactor: amount(1, '1', 'Factor by which the time-out grows with each retry.', { min: 1 }),
   timeoutCap: duration('unlimited', 'Maximum time-out of an attempt.', { above: 0 }),
@@ -319,8 +322,8 @@ export const dependsOn = {
   requestSize: { bandwidth: { not: 'unlimited' } },
   replySize: { bandwidth: { not: 'unlimited' } },
   ackLoss: { semantics: 'exactly-once' },
-  // On a network, a cancellation has this size too.
-  ackSize: [{ semantics: 'exactly-once' }, { hedgeCancel: true }],
+  // A cancellation has this size too: that of a hedge on a network, and that of a gRPC call that has timed out.
+  ackSize: [{ semantics: 'exactly-once' }, { hedgeCancel: true }, { like: 'grpc' }],
   acknowledging: { semantics: 'exactly-once' },
   retention: { semantics: ['at-most-once', 'exactly-once'] },
   lowWaterMark: { semantics: ['at-most-once', 'exactly-once'], ...isClosed },
