@@ -17,6 +17,7 @@ export async function withDuckDb<T>(
   let duckdb: typeof import('@duckdb/node-api')
   try {
     duckdb = await loadDuckDb()
+    if (duckdb.version().startsWith('v1.')) throw new Error('version 1 is too old: add @latest to its name')
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException
     const problem = code === 'ERR_MODULE_NOT_FOUND' ? 'is not installed' : `does not load (${message.split('\n')[0]})`
@@ -74,7 +75,8 @@ export async function checkedQuery(connection: DuckDBConnection, sql: string): P
  * @throws AnalysisError for one that writes; those before it can have changed nothing outside of the database
  */
 export async function readWith(connection: DuckDBConnection, sql: string): Promise<DuckDBResultReader | undefined> {
-  const statements = await connection.extractStatements(await checkedQuery(connection, sql))
+  await checkedQuery(connection, sql)
+  const statements = await connection.extractStatements(sql)
   let answer: DuckDBResultReader | undefined
   for (let i = 0; i < statements.count; i++) {
     const statement = await statements.prepare(i)

@@ -173,6 +173,7 @@ describe.skipIf(!hasDuckDb)('a query', () => {
     expect(existsSync(file)).toBe(false)
     const harmless = `select 'export database', '(copy to', copy similar to 'ä.' from (select 'ä€' as copy); -- copy to`
     expect((await queryResults(harmless, folders)).rows).toEqual([['export database', '(copy to', true]])
+    await expect(queryResults('select 1 /* open', folders)).rejects.toThrow('The query cannot be run')
     await expect(queryResults('/* a /* b */ c */;', folders)).rejects.toThrow('The query is empty')
   })
 
@@ -196,6 +197,11 @@ describe.skipIf(!hasDuckDb)('a query', () => {
 })
 
 describe('without DuckDB', () => {
+  it('says that version 1 is too old', async () => {
+    const old = async () => ({ version: () => 'v1.5.5' }) as never
+    await expect(queryResults('from runs', folders, old)).rejects.toThrow('version 1 is too old')
+  })
+
   it('says what to install and what works nevertheless', async () => {
     const missing = (): never => {
       throw Object.assign(new Error('Cannot find package'), { code: 'ERR_MODULE_NOT_FOUND' })
