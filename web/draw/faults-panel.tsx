@@ -1,4 +1,4 @@
-import { useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { FaultOf } from '../../models/framework/parameters/faults/part-faults.ts'
 import { Select } from '../select.tsx'
 import { useDiscard } from '../fields/drafts.ts'
@@ -139,6 +139,11 @@ interface FaultFieldProps {
 function FaultField({ id, placeholder, value, problemOf, onChange }: FaultFieldProps) {
   const [draft, setDraft] = useState<{ text: string; problem: string | undefined; before: unknown } | undefined>()
   useDiscard(() => setDraft(undefined))
+  // A value that is set elsewhere replaces text that was refused.
+  useLayoutEffect(
+    () => setDraft((now) => (now?.problem === undefined || now.before === value ? now : undefined)),
+    [value],
+  )
   const write = (text: string): void => {
     const typed = text.trim() || undefined
     const { before } = draft ?? { before: value }

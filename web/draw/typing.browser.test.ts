@@ -29,7 +29,10 @@ it('goes on after a key of the wrong shape, or too many replications', async ({ 
   await page.getByRole('heading', { name: 'Store' }).waitFor()
 })
 
-it('takes back one step at Ctrl+Z, and a stroke that replaces all by itself', async ({ page, address }) => {
+it('takes back one step at Ctrl+Z, and undoes a key that replaces the whole text as a step of its own', async ({
+  page,
+  address,
+}) => {
   await page.goto(address + linkTo(shop, 'drawing'))
   await file(page).press('Control+End')
   await page.keyboard.type('# note')
@@ -61,6 +64,8 @@ it("keeps the error, the earlier value and the comment of a fault's field", asyn
   await page.getByLabel('Lasts').clear()
   await file(page).focus()
   await expect.poll(() => file(page).inputValue()).not.toContain('for:')
+  await file(page).fill(slow.replace('by: 10', 'by: 7'))
+  await expect.poll(() => page.getByLabel('Times slower').inputValue()).toBe('7')
 })
 
 it('says so if the browser does not store the drawing', async ({ page, address }) => {
