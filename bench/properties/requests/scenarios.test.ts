@@ -158,7 +158,7 @@ describe('a log of a request each second for a minute', () => {
     writeFileSync(join(folder, `${name}.yaml`), JSON.stringify({ title: name, ...study }))
     return join(folder, `${name}.yaml`)
   }
-  const calm = Array.from({ length: 60 }, (_, i) => [i + 0.5, 0.5] as const)
+  const calm = Array.from({ length: 60 }, (_, i): [number, number] => [i + 0.5, 0.5])
 
   it('has the rates of that minute, and the latencies of all requests, if one takes ten minutes', async () => {
     const fix = { arrivalRate: 'trace(slow.csv time)', blocking: 'trace(slow.csv work)', cpu: 0 }
@@ -170,13 +170,40 @@ describe('a log of a request each second for a minute', () => {
     expect(responses['meanLatency']).toBeCloseTo((59 * 0.5 + 600) / 60, 9)
   })
 
+  it('has the times of all jobs at a station, also of one that takes a hundred minutes', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(behind.csv time)', calls: 'web' },
+      web: { part: 'station', servers: 2, work: 'trace(behind.csv work)' },
+    }
+    const { runs } = await sweep(write('behind', calm.with(30, [30.5, 6000]), { system }))
+    for (const metric of ['clients.meanLatency', 'web.meanTime'])
+      expect(runs[0]!.responses[metric]).toBeCloseTo((59 * 0.5 + 6000) / 60, 9)
+  })
+
+  it('says how to measure its backlog if most of its requests end after it', async () => {
+    const fix = { arrivalRate: 'trace(late.csv time)', blocking: 100, cpu: 0 }
+    const { runs } = await sweep(write('late', calm, { model: 'threads/thread-pool', fix }))
+    expect(runs[0]!.responses['throughput']).toBe(0)
+    expect(runs[0]!.remarks).toMatchObject([{ text: expect.stringContaining('set the horizon to Infinity') }])
+  })
+
+  it('has the growth of a swarm in that minute, in which no download ends', async () => {
+    const fix = { arrivalRate: 'trace(swarm.csv time)' }
+    const { runs } = await sweep(write('swarm', calm, { model: 'p2p/bittorrent', fix, run: { replications: 2 } }))
+    expect(runs[0]!.responses['growth']).toBeCloseTo(1, 1)
+  })
+
   it('has the rates until its last request has ended, without a flag, if the horizon is Infinity', async () => {
     const system = {
-      clients: { part: 'open-clients', rate: 'trace(whole.csv time)', calls: 'web' },
-      web: { part: 'station', work: 2 },
+      clients: { part: 'open-clients', rate: 'trace(whole.csv time)', calls: 'pick' },
+      pick: { part: 'balancer', calls: 'web' },
+      web: { part: 'station', copies: 1, work: 2 },
+      // Its checks go on for ever.
+      scaler: { part: 'autoscaler', scales: 'web', min: 1, max: 1 },
     }
     const { summary } = await sweep(write('whole', calm, { system, run: { horizon: 'Infinity' } }))
-    expect(summary.find(({ metric }) => metric === 'clients.throughput')!.estimate).toBeCloseTo(60 / 120, 9)
+    // The end is noticed within 0.025 % of its time.
+    expect(summary.find(({ metric }) => metric === 'clients.throughput')!.estimate).toBeCloseTo(60 / 120, 3)
     expect(summary.flatMap(({ flags }) => flags).filter((flag) => flag === 'SHORT')).toEqual([])
   })
 

@@ -1,7 +1,7 @@
 /**
  * The course of each metric over the measured time of a run. `analysis/settling.ts` tests it for a drift.
  *
- * A run in a steady state asks its model for the responses only once, since reading them may change it. So the totals of the engine's
+ * To read the responses of a model may change its trajectory, and takes long. So the totals of the engine's
  * statistics are noted after each batch of time, and a response is matched by its value with the statistic that it was
  * read from: a mean, the observations of a percentile, or a ratio of two counts.
  *

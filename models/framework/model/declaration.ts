@@ -197,7 +197,7 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
   check?(p: Resolved<P>): string | undefined
   /**
    * Wires one run and returns the function that reads its responses at the horizon.
-   * That function must not change the model: a time series and a replayed log call it more than once.
+   * A time series and a replayed log call that function more than once, so it must not record or accumulate anything.
    * Everything random comes from `sim.stream`. A model that ends by itself calls `sim.stop()` or runs dry.
    */
   build(sim: Simulation, p: Resolved<P>): () => Responses<M>

@@ -126,10 +126,6 @@ export function endOfLoad(scenario: Scenario): number | undefined {
   return scenario.loads.some(({ to, stops }) => to === length && stops) ? length : undefined
 }
 
-/** Whether all requests arrive at time 0, so that the load has no length over which to measure a rate. */
-export const isBatch = ({ patterns }: Scenario): boolean =>
-  patterns.length > 0 && patterns.every(({ end }) => end === 0)
-
 /** Where the load of a model is unknown, as it is for closed-loop clients, a backlog is taken to drain as fast as it grew. */
 const assumedLoad = 0.5
 

@@ -23,8 +23,9 @@ import { caught } from '../values/value-problem.ts'
 import { seenBacklog } from './seen-backlog.ts'
 import { holdsFor } from './copied.ts'
 import { keepCohorts } from '../metrics/cohort.ts'
-import { endOfLoad, isBatch, scenarioOf } from './scenario.ts'
-import { averagesOverTime, drain, followRequests, isOfSteadyState } from './terminating.ts'
+import { endOfLoad, scenarioOf } from './scenario.ts'
+import { averagesOverTime, drain, endingOf, type EndOfWindow, readWindow } from './end-of-load.ts'
+import { followRequests, isOfSteadyState } from './terminating.ts'
 
 export type { Run, RunOfStudy } from './run.ts'
 
@@ -191,18 +192,14 @@ export function* simulateInStretches(
     const scripted = run.terminating ?? isScripted(laws, resolved, warmUp)
     const recordsCourses = run.notesCourses === true && scripted !== true && end > warmUp && end < Infinity
     const recorder = recordsCourses ? new Courses(sim, model.metrics, model.system !== undefined) : undefined
+    const ending = cohorts && endingOf(scenarioOf(model, resolved), { warmUp, horizon }, cohorts)
     let stop = yield* recorder === undefined
-      ? runUntil(horizon)
+      ? runUntil(ending?.at ?? horizon)
       : inBatches(recorder, { warmUp, end, horizon }, runUntil)
-    const scenario = cohorts && scenarioOf(model, resolved)
-    const readNow = (): RunResult['responses'] => partialResponses(model, readMetrics!, {}).responses ?? {}
-    let ofWindow: RunResult['responses'] | undefined
-    if (scenario && horizon === endOfLoad(scenario)) {
-      if (!isBatch(scenario)) {
-        if (stop === 'empty') sim.idleUntil(horizon)
-        else if (stop === 'horizon') ofWindow = readNow()
-      }
-      if (stop === 'horizon') stop = yield* drain(sim, cohorts, runUntil)
+    let window: EndOfWindow | undefined
+    if (ending && stop === 'horizon') {
+      if (!ending.measuresBacklog) window = readWindow(model, cohorts, readMetrics)
+      stop = yield* drain(sim, cohorts, runUntil, ending)
     }
     audit(sim)
     const accounts = closeAccounts(sim, scripted)
@@ -220,6 +217,7 @@ export function* simulateInStretches(
     const found = [
       ...(warmUp < run.warmUp ? [ignoredWarmUp] : []),
       ...ofEnd,
+      ...(window?.remarks ?? []),
       ...remarksOfParts(sim, scripted === true || measured.endedByItself).filter((one) => holdsFor(model, one)),
       // The operational laws hold only if what arrives also leaves.
       ...(run.terminating
@@ -234,7 +232,7 @@ export function* simulateInStretches(
       ? yield* followRequests(model, sim, cohorts, atHorizon, runUntil)
       : atHorizon
     return {
-      responses: ofWindow ? { ...responses, ...averagesOverTime(model, sim, ofWindow, readNow) } : responses,
+      responses: window ? { ...responses, ...averagesOverTime(model, sim, window.given, readMetrics) } : responses,
       ...trajectory,
       ...(remarks.length > 0 && { remarks }),
       ...(detail && { detail }),
@@ -325,7 +323,7 @@ function placeOfRun(
 function partialResponses(
   model: Model,
   readMetrics: () => Given,
-  { percentiles }: Pick<RunOfStudy, 'percentiles'>,
+  { percentiles }: RunOfStudy,
 ): Pick<SoFar, 'responses'> {
   try {
     return { responses: checkResponses(model, readMetrics(), percentiles).responses }

@@ -4,8 +4,7 @@
  * A percentile is matched with an account by its observations, and a mean by its value. Any other time is that of the
  * jobs that ended in the window, and keeps its warnings about open ones.
  *
- * If the load itself ends at the horizon, as a log does, no later job can enter a statistic. The metrics are then read
- * again when the backlog has drained, and only rates and time averages keep their values of the window.
+ * `end-of-load.ts` has what comes first if the load itself ends, as a log does.
  *
  * @source Law, Simulation Modeling and Analysis, 9.3 and 9.4.
  */
@@ -23,8 +22,6 @@ import { countsFailures, type Given, quantileOfAll, tallyOf } from './responses.
 const furtherHorizons = 4
 /** How often in each horizon the run is asked whether it may end. */
 const checksPerHorizon = 256
-/** The same while a backlog drains. That time is measured for a batch, so a late check would lower its rates. */
-const checksWhileDraining = 4096
 
 /** What a run has measured by the horizon. */
 interface Measured {
@@ -38,51 +35,6 @@ interface Measured {
 /** Whether a remark only says that a run is not in a steady state. */
 export const isOfSteadyState = ({ kind, overstates }: Remark): boolean =>
   kind === 'unstable' || (kind === 'short' && !overstates)
-
-/** A backlog is left as it is once this many events have passed without a change in it. */
-const idleEvents = 1e5
-
-/** Goes on after the end of a load until its requests have ended, or the rest of them hang. */
-export function* drain(
-  sim: Simulation,
-  cohorts: readonly Cohort[],
-  runUntil: (end: number) => Generator<void, StopReason, void>,
-): Generator<void, StopReason, void> {
-  const levels = sim.monitors
-    .filter((one) => one instanceof TimeWeighted)
-    .filter(({ name }) => /\.(busy|queue)$/.test(name))
-  const backlog = (): number =>
-    (cohorts.length > 0 ? cohorts.map(({ open }) => open) : levels.map(({ level }) => level)).reduce((a, b) => a + b, 0)
-  let least = { backlog: backlog(), time: sim.now, events: sim.executed }
-  const isStuck = ({ open, mayHang, latency }: Cohort): boolean =>
-    open === 0 || (mayHang && latency.count > 0 && sim.now - least.time > hanging.age * latency.max)
-  let stop: StopReason = 'horizon'
-  while (stop === 'horizon' && least.backlog > 0 && sim.executed - least.events < idleEvents) {
-    if (cohorts.length > 0 && cohorts.every(isStuck)) break
-    stop = yield* runUntil(sim.now * (1 + 1 / checksWhileDraining))
-    if (backlog() < least.backlog) least = { backlog: backlog(), time: sim.now, events: sim.executed }
-  }
-  return stop
-}
-
-/**
- * The rates and time averages among some responses: those that change while only the clock advances, other than times.
- * The run cannot go on after this.
- */
-export function averagesOverTime(
-  { metrics }: Model,
-  sim: Simulation,
-  responses: Measured['responses'],
-  read: () => Measured['responses'],
-): Measured['responses'] {
-  const before = read()
-  sim.idleUntil(sim.now * (1 + 1e-6))
-  const after = read()
-  const hasChanged = (name: string): boolean => Math.abs(after[name]! - before[name]!) > 1e-12 * Math.abs(before[name]!)
-  return Object.fromEntries(
-    Object.entries(responses).filter(([name]) => metrics[declaredName(name)]!.unit !== 's' && hasChanged(name)),
-  )
-}
 
 /** Follows the requests of the window to their end, and returns the results with their latencies. */
 export function* followRequests(

@@ -1,0 +1,122 @@
+/**
+ * A terminating run whose load ends, as a log does. The run goes on until its backlog has drained, and the metrics
+ * are read then, so that statistics of jobs cover the whole load. Rates and time averages keep the values that they
+ * had at the horizon: divided by the longer time, they would depend on the slowest request.
+ */
+import { type Simulation, type StopReason, TimeWeighted } from '../../../engine/index.ts'
+import { hanging } from '../metrics/account.ts'
+import type { Cohort } from '../metrics/cohort.ts'
+import { declaredName } from '../metrics/levels.ts'
+import type { Remark } from '../metrics/remarks.ts'
+import type { Window } from '../run-length/sufficient-window.ts'
+import { caught } from '../values/value-problem.ts'
+import type { Model } from './declaration.ts'
+import type { Given } from './responses.ts'
+import { endOfLoad, type Scenario } from './scenario.ts'
+
+/** How a run goes on after its load. */
+interface Ending {
+  /** When the load ends, s. */
+  readonly at: number
+  /** Whether rates and time averages cover the backlog too. */
+  readonly measuresBacklog: boolean
+}
+
+/** Undefined if the load goes on, the run has a window of another length, or nothing tells when its backlog has drained. */
+export function endingOf(
+  scenario: Scenario,
+  { warmUp, horizon }: Window,
+  cohorts: readonly Cohort[],
+): Ending | undefined {
+  const at = endOfLoad(scenario)
+  if (at === undefined || at <= warmUp) return undefined
+  // Timers may go on for ever, so a run without a horizon ends with its last request.
+  if (horizon === Infinity) return cohorts.length > 0 ? { at, measuresBacklog: true } : undefined
+  // All requests of a batch arrive at time 0, so it has no length over which to measure a rate.
+  const isBatch = scenario.patterns.length > 0 && scenario.patterns.every(({ end }) => end === 0)
+  return at === horizon ? { at, measuresBacklog: isBatch } : undefined
+}
+
+/** What is noted when the load ends. */
+export interface EndOfWindow {
+  readonly given: Given
+  readonly remarks: readonly Remark[]
+}
+
+/** The responses of a model that gives them only at the end of a run are empty. */
+function tryToRead(read: () => Given): Given {
+  const given = caught(Error, read)
+  return given instanceof Error ? {} : given
+}
+
+export function readWindow({ run }: Model, cohorts: readonly Cohort[], read: () => Given): EndOfWindow {
+  const isMostlyOpen = cohorts.reduce((sum, { open, latency, failed }) => sum + open - latency.count - failed, 0) > 0
+  const text =
+    'Most requests end after the last arrival, and rates cover only the time until then. To measure until the last request has ended, set the horizon to Infinity.'
+  // A model that ends by itself takes no such horizon.
+  const remarks: Remark[] =
+    isMostlyOpen && run.horizon < Infinity ? [{ kind: 'misleading', subject: 'throughput', text }] : []
+  return { given: tryToRead(read), remarks }
+}
+
+/** How often in each horizon a run is asked whether its backlog has drained. A late check would lower the rates of a batch. */
+const checksPerHorizon = 4096
+/** A backlog is left as it is once this many events have passed without a change in it. */
+const idleEvents = 1e5
+
+/** Goes on until the requests have ended and the queues are empty, or the rest of the requests hang. */
+export function* drain(
+  sim: Simulation,
+  cohorts: readonly Cohort[],
+  runUntil: (end: number) => Generator<void, StopReason, void>,
+  { measuresBacklog }: Ending,
+): Generator<void, StopReason, void> {
+  const levels = sim.monitors.filter((one) => one instanceof TimeWeighted)
+  const totalOf = (ending: string): (() => number) => {
+    const chosen = levels.filter(({ name }) => name.endsWith(ending))
+    return () => chosen.reduce((sum, { level }) => sum + level, 0)
+  }
+  const waiting = totalOf('.queue')
+  const busy = totalOf('.busy')
+  const open = (): number => cohorts.reduce((sum, cohort) => sum + cohort.open, 0)
+  const backlog = (): number => waiting() + (cohorts.length > 0 ? open() : busy())
+  let least = { backlog: backlog(), time: sim.now, events: sim.executed }
+  const isOverdue = (cohort: Cohort): boolean =>
+    cohort.open === 0 ||
+    (cohort.mayHang && cohort.latency.count > 0 && sim.now - least.time > hanging.age * cohort.latency.max)
+  // A request in service may only be slow. To wait for it costs nothing, unless that time is measured.
+  const isStuck = (): boolean => open() > 0 && cohorts.every(isOverdue) && (measuresBacklog || busy() === 0)
+  let stop: StopReason = 'horizon'
+  while (stop === 'horizon' && least.backlog > 0 && sim.executed - least.events < idleEvents && !isStuck()) {
+    stop = yield* runUntil(sim.now * (1 + 1 / checksPerHorizon))
+    if (backlog() < least.backlog) least = { backlog: backlog(), time: sim.now, events: sim.executed }
+  }
+  return stop
+}
+
+/**
+ * The rates and time averages among the responses of the window. Few metrics declare that they are one, so it looks
+ * which of them change while only the clock advances. The run cannot go on after this.
+ */
+export function averagesOverTime(
+  { metrics }: Model,
+  sim: Simulation,
+  ofWindow: Given,
+  read: () => Given,
+): Record<string, number> {
+  const before = tryToRead(read)
+  sim.idleUntil(sim.now * (1 + 1e-6))
+  const after = tryToRead(read)
+  const isAverage = (name: string): boolean => {
+    const { unit, kind } = metrics[declaredName(name)]!
+    const change = Number(after[name]) / Number(before[name]) - 1
+    // A time that grows with the clock is a duration. A net rate, such as the growth of a queue, ends at 0.
+    if (unit === 's') return change < -rounding
+    return Math.abs(change) > rounding || kind === 'utilisation' || (unit.endsWith('/s') && before[name] === 0)
+  }
+  const numbers = Object.entries(ofWindow).filter((entry): entry is [string, number] => Number.isFinite(entry[1]))
+  return Object.fromEntries(numbers.filter(([name]) => isAverage(name)))
+}
+
+/** A relative change that may be a rounding error. */
+const rounding = 1e-12
