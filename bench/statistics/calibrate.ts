@@ -36,8 +36,8 @@ function shop(seed: string, [web, database, servers]: readonly number[], length 
   const text = `title: A shop
 system:
   clients: { part: open-clients, calls: web }
-  web: { part: station, servers: 64, work: ${web}, calls: database }
-  database: { part: station, servers: ${servers}, work: exponential(${database}) }
+  web: { part: station, servers: 64, work: ${web}s, calls: database }
+  database: { part: station, servers: ${servers}, work: exponential(${database}s) }
 vary: { clients.rate: [30, 60, 90, 120] }
 measure: [${metrics.map((name) => `clients.${name}`).join(', ')}]
 run: { ${length} replications: 1, seed: "${seed}" }`
