@@ -5,7 +5,7 @@
  * Nothing is estimated again. Variants may compute a metric of one name in different ways, so whatever reads single runs
  * takes its definition from `metricsAt`. The joined description has only what is shown.
  */
-import { exactValue } from './csv/csv-lines.ts'
+import { exactValue } from './csv/cell-values.ts'
 import { smallest } from '../models/framework/values/extremes.ts'
 import { directionOf } from './metric-kind.ts'
 import type { Factor, MetricDescription, PlainValue, RunRecord, StudyDescription, Variant, Wording } from './record.ts'

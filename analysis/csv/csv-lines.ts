@@ -1,5 +1,6 @@
 import { AnalysisError } from '../errors.ts'
 import type { Factor, PlainValue } from '../record.ts'
+import { exactValue, plainValue } from './cell-values.ts'
 import { unescaped } from './csv-text.ts'
 import { type TableRow, tableRows } from './table.ts'
 import { toDigits } from '../../models/framework/values/numbers.ts'
@@ -27,31 +28,6 @@ export function csvLines(text: string, file: string): TableRow[] {
   if (other !== undefined) throw fail(other.line, `${other.cells.length} cells; expected the ${width} of the header`)
   return text.includes("'") ? rows.map((row) => ({ ...row, cells: row.cells.map(unescaped) })) : rows
 }
-
-/** NaN for an empty cell; nothing for a cell that is no number. */
-export function numberOf(cell: string): number | undefined {
-  if (cell === '') return NaN
-  const value = Number(cell)
-  return Number.isNaN(value) || cell.trim() !== cell ? undefined : value
-}
-
-/**
- * Numbers as other programs rewrite them: `12.0` (pandas), `1E+12` (spreadsheets). No leading zeros, and at most 15
- * digits before the point, so that an integer stays exact.
- */
-const inOtherDigits = /^-?(?:0|[1-9]\d{0,14})(?:\.\d+)?(?:e[+-]?\d{1,2})?$/i
-
-/** A cell that reads as a number, `true` or `false` becomes one; any other is text. */
-export function plainValue(cell: string): PlainValue {
-  // Spreadsheets and pandas write them with capitals.
-  if (/^(true|false)$/i.test(cell)) return cell.toLowerCase() === 'true'
-  const value = numberOf(cell)
-  // Text such as "007" or "0x10" stays text.
-  return value !== undefined && (String(value) === cell || inOtherDigits.test(cell)) ? value : cell
-}
-
-/** As `plainValue`, but a name such as `2.10` stays text, since the number would be written otherwise. */
-export const exactValue = (text: string): PlainValue => (String(plainValue(text)) === text ? plainValue(text) : text)
 
 /** Levels that a message lists. */
 const listed = 6

@@ -1,6 +1,7 @@
 import { AnalysisError } from '../errors.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
-import { csvLines, type LevelReader, levelReader, numberOf, plainValue } from './csv-lines.ts'
+import { csvLines, type LevelReader, levelReader } from './csv-lines.ts'
+import { numberOf, plainValue } from './cell-values.ts'
 import { type Cell, csvText } from './csv-text.ts'
 
 /** Columns by their names, with the cell that a row has in each. */

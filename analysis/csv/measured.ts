@@ -1,6 +1,6 @@
 import { AnalysisError } from '../errors.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
-import { plainValue } from './csv-lines.ts'
+import { plainValue } from './cell-values.ts'
 import { type Columns, type FactorLine, factorLines, factorText, type TableOwner, unitOfRow } from './factor-table.ts'
 
 /** The file of a results folder that holds the measurements of its study. */

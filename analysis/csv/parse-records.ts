@@ -1,6 +1,7 @@
 import { AnalysisError } from '../errors.ts'
 import { type RunRecord, type RunStop, type StudyDescription, windowOf } from '../record.ts'
-import { csvLines, type LevelReader, levelReader, numberOf, plainValue } from './csv-lines.ts'
+import { csvLines, type LevelReader, levelReader } from './csv-lines.ts'
+import { numberOf, plainValue } from './cell-values.ts'
 import { columnsBeforeParameters, metricColumns, runColumns } from './run-row.ts'
 import type { TableRow } from './table.ts'
 

@@ -1,5 +1,5 @@
 /** The description of a study in a manifest of release 1. */
-import { exactValue, plainValue } from '../csv/csv-lines.ts'
+import { exactValue, plainValue } from '../csv/cell-values.ts'
 import type { MetricDescription, PlainValue, StudyDescription } from '../record.ts'
 import { joinedDescription, variantAt } from '../variants.ts'
 import {

@@ -1,6 +1,7 @@
 /** The tables of release 1. */
 import { basename } from 'node:path'
-import { csvLines, plainValue } from '../csv/csv-lines.ts'
+import { csvLines } from '../csv/csv-lines.ts'
+import { plainValue } from '../csv/cell-values.ts'
 import { csvText } from '../csv/csv-text.ts'
 import { runColumns } from '../csv/run-row.ts'
 import { pointId } from '../point-id.ts'

@@ -14,7 +14,7 @@ import {
   withoutCredential,
 } from '../../../runtime/box/hidden-values.ts'
 import { inputsFolder } from '../../run/store/input-files.ts'
-import { plainValue } from '../../study/factors/written-levels.ts'
+import { plainValue } from '../../study/factors/list-items.ts'
 import type { Study } from '../../study/study.ts'
 import { withVariables } from '../../study/text/shared-text.ts'
 import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'

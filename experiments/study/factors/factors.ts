@@ -6,7 +6,7 @@ import { boundTexts, logLevels, rangeLevels } from '../design/levels.ts'
 import type { DesignFactor } from '../design/space.ts'
 import { choices, type Place } from '../text/place.ts'
 import { explaining } from '../text/study-error.ts'
-import { itemsOf, levelOf } from './written-levels.ts'
+import { itemsOf, levelOf } from './list-items.ts'
 
 const forms = 'a list such as [1, 2, 4], a range { range: 0.5..0.95, step: 0.05 }, or { log: 1..1024, factor: 2 }'
 

@@ -1,7 +1,7 @@
 /** Levels as they are typed in one line: after `--vary`, in the explorer, or as a text under `vary`. */
 import { parse } from 'yaml'
 import { caught } from '../../../models/framework/values/value-problem.ts'
-import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'
+import { itemsOf, levelOf } from './list-items.ts'
 
 /** How a range begins, also in the forms of other languages, for which the reader of factors has advice. */
 const rangeStart = /^(?:log\s+)?[-+]?\.?\d[^\s,()]*?\s*(?:\.\.|…|to\s+[-+.\d])/
@@ -42,26 +42,4 @@ function wordsOfList(typed: string): string[] | undefined {
 function mapIn(text: string): object | undefined {
   const map: unknown = caught(Error, () => parse(text))
   return map instanceof Object && !(map instanceof Error) ? map : undefined
-}
-
-/** Splits a list at the commas that are outside brackets and quotes. */
-export function itemsOf(text: string): string[] {
-  const items = ['']
-  let depth = 0
-  for (const [token] of text.matchAll(/(?<=^|[\s,([{])(?:"[^"]*"|'[^']*')|[^]/g)) {
-    if ('([{'.includes(token)) depth++
-    else if (')]}'.includes(token)) depth--
-    if (token === ',' && depth === 0) items.push('')
-    else items[items.length - 1] += token
-  }
-  return items.map((item) => item.trim()).filter((item) => item !== '')
-}
-
-/** An item of a list as its level. Quotes protect the commas within one level. */
-export const levelOf = (item: string): PlainValue => /^(["'])(.*)\1$/s.exec(item)?.[2] ?? plainValue(item)
-
-/** A text as the number or the truth value that it spells exactly, if any, so that a study file needs no quotes. */
-export function plainValue(text: string): PlainValue {
-  if (text === 'true' || text === 'false') return text === 'true'
-  return Number.isFinite(Number(text)) && String(Number(text)) === text ? Number(text) : text
 }

@@ -7,7 +7,7 @@ import { isInPackage } from '../../../runtime/bundle/bundle.ts'
 import { namesRead } from '../fields.ts'
 import type { TextReader } from '../input-reader.ts'
 import { Place } from '../text/place.ts'
-import { plainValue } from '../factors/written-levels.ts'
+import { plainValue } from '../factors/list-items.ts'
 
 /** The study file that has each hidden value, where this process has read one. */
 export const originOfHidden = new Map<string, string>()
