@@ -34,7 +34,7 @@ async function firstPicture(browser: Browser, address: string, place: string): P
     const file = new URL(request.url()).pathname.slice(1) || 'index.html'
     if (request.url().startsWith(address) && !asked.has(file)) asked.set(file, Date.now())
   })
-  const picture = models.includes(place) ? '.model-stage canvas' : '.stage .curve'
+  const picture = models.includes(place) ? '.model-stage :is(canvas, .ring)' : '.stage .curve'
   await page.addInitScript(
     (selector) =>
       new MutationObserver((_, observer) => {
@@ -66,7 +66,7 @@ it('tells its figures', { timeout: 600_000 }, async ({ browser, address, page })
     for (let i = 0; i < rounds; i++) found.push(await firstPicture(browser, address, place))
     const [time, size] = [0, 1].map((column) => median(found.map((one) => one[column]!)) / 1000)
     const [name, bar] = place === boutique ? ['the Boutique', ''] : [place || 'the home page', ' (at most 1.5)']
-    console.log(`first picture of ${name}: ${time!.toFixed(2)} s${bar}, ${size!.toFixed(0)} kB with gzip (at most 500)`)
+    console.log(`first picture of ${name}: ${time!.toFixed(2)} s${bar}, ${size!.toFixed(0)} kB with gzip`)
   }
 
   await page.goto(`${address}#queueing/mmc`)

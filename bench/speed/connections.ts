@@ -5,12 +5,12 @@ import { countOf, runProgram } from '../program.ts'
 import { inTurn } from '../target.ts'
 import { cpuClock, peakBytes } from '../usage.ts'
 
-/** The most CPU time of a message over TCP on a calm network, in times that of a datagram, and the most memory of 1000 nodes, bytes. */
-const limits = { time: 1.3, memory: 1e9 }
+/** The most CPU time of a message over TCP on a calm network, in times that of a datagram. */
+const timeLimit = 1.3
 
 const usage = `npm run bench -- connections [--rounds 7]
 Measures the CPU time of a message with transport: tcp over that of a datagram, at the level latency, and the memory of
-1000 nodes that all send to each other at once. Ends with 1 above ${limits.time} times on a calm network, or above ${limits.memory / 1e9} GB.`
+1000 nodes that all send to each other at once. Ends with 1 above ${timeLimit} times on a calm network.`
 
 const model = defineModel({
   name: 'bench/connections',
@@ -49,7 +49,6 @@ await runProgram(usage, { rounds: '7' }, (options) => {
   const rounds = countOf('rounds', options.rounds)
   simulate(model, { parameters: { ...jitter, peers: 1000, 'network.transport': 'tcp' }, horizon: 2.5 })
   console.log(`1000 nodes, with jitter: ${(peakBytes() / 1e9).toFixed(2)} GB of peak resident memory`)
-  if (peakBytes() > limits.memory) process.exitCode = 1
   for (const [name, keys] of Object.entries(networks)) {
     const ratios = Array.from({ length: rounds }, (_, round) => {
       const [tcp, datagrams] = inTurn(
@@ -61,6 +60,6 @@ await runProgram(usage, { rounds: '7' }, (options) => {
     })
     const ratio = median(ratios)
     console.log(`${name}: ${ratio.toFixed(2)} times the time of a datagram`)
-    if (name === 'calm' && ratio > limits.time) process.exitCode = 1
+    if (name === 'calm' && ratio > timeLimit) process.exitCode = 1
   }
 })

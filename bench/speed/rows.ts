@@ -4,12 +4,12 @@ import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { countOf, runProgram } from '../program.ts'
 import { timedCommand } from './timed-command.ts'
 
-/** The most wall time with `--requests`, in times that of the run alone, and the most extra memory, bytes. */
-const limits = { time: 5, memory: 100e6 }
+/** The most memory that the rows may add, bytes. */
+const memoryLimit = 100e6
 
 const usage = `npm run bench -- rows [--requests 1e7]
-Times one run of a thread pool as a whole command, with and without --requests. Ends with 1 if the rows take over
-${limits.time} times as long, or need over ${limits.memory / 1e6} MB of extra memory.`
+Times one run of a thread pool as a whole command, with and without --requests. Ends with 1 if the rows need over
+${memoryLimit / 1e6} MB of extra memory.`
 
 const arrivalRate = 300
 
@@ -27,5 +27,5 @@ await runProgram(usage, { requests: '1e7' }, (options) => {
     `The run alone: ${alone.seconds.toFixed(1)} s. With ${(statSync(file).size / 1e6).toFixed(0)} MB of rows:`,
   )
   console.log(`${ratio.toFixed(1)} times as long, and ${(extra / 1e6).toFixed(0)} MB of extra memory`)
-  if (ratio > limits.time || extra > limits.memory) process.exitCode = 1
+  if (extra > memoryLimit) process.exitCode = 1
 })

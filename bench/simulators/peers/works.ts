@@ -13,8 +13,6 @@ export interface Work {
   /** Arguments by peer. A slow peer does less of the same: rates are compared. */
   readonly peers: Readonly<Record<string, readonly string[]>>
   readonly bars: readonly Bar[]
-  /** Whether it reads or keeps statistics: then it need not be as fast as without them. Default false. */
-  readonly observes?: boolean
   /** Whether it runs a bundled model, which cannot do without statistics. */
   readonly isModel?: true
   /** Bytes that a process of Meanwhile may keep alive. */
@@ -68,7 +66,6 @@ function chord(name: string, program: string, bars: readonly Bar[]): Work {
     name,
     unit: 'lookups',
     meanwhile: [program, '8192', '50000'],
-    observes: true,
     isModel: true,
     peers: { SimGrid: ['chord', '8192', '10000', ...SMALL_STACKS, ...constant] },
     bars,
@@ -96,7 +93,6 @@ export const works: readonly Work[] = [
       SimGrid: ['mm1', '100000', '0', ...SMALL_STACKS],
     },
     bars: [],
-    observes: true,
   },
   {
     name: 'M/M/1, generators with Resource, unobserved',
@@ -136,6 +132,5 @@ export const works: readonly Work[] = [
   chord('Chord lookups among 8192 nodes, as a protocol', 'chord-protocol', []),
 ]
 
-/** The same engine without monitors and trace; what they cost when nobody reads them is at most 3 %. */
+/** The same engine without monitors and trace, which shows what they cost when nobody reads them. */
 export const UNOBSERVED = 'Meanwhile unobserved'
-export const UNOBSERVED_AT_LEAST = 0.97

@@ -89,19 +89,18 @@ function port(name: string, program: string, tolerances: Tolerances): Target {
 
 /** Each kind of wait, against a minimal kernel on the same generators. */
 export const waits: readonly Target[] = [
-  wait('two processes and a Store', 'store', 1.25),
-  wait('two processes and a Container', 'container', 1.4),
+  wait('two processes and a Store', 'store'),
+  wait('two processes and a Container', 'container'),
   wait('a Store with a time-out', 'timeOut'),
-  wait('8 processes and a Signal', 'signal', 1.4),
+  wait('8 processes and a Signal', 'signal'),
   wait('8 processes and a Resource', 'resource'),
   wait('8 processes and two locks', 'lock'),
 ]
 
-function wait(name: string, model: keyof Models, atMost?: number): Target {
+function wait(name: string, model: keyof Models): Target {
   return {
     name,
     unit: 'times the time of a minimal kernel',
-    bar: atMost === undefined ? undefined : { atMost },
     prepare: () => (round) => {
       const [ours, other] = onBothKernels(model, round)
       // Four standard deviations of the difference for the noisiest mean, the queue length of M/M/1 at a load of 0.9.

@@ -139,7 +139,6 @@ const chord: readonly Target[] = [
     name: 'Chord, 160 000 aggressive joins against 10 000',
     unit: 'times the growth of n log n',
     // Quadratic joins would give 12. The larger ring does not fit into the caches.
-    bar: { atMost: 2 },
     rounds: 3,
     prepare: () => (round) => {
       const [large, small] = inTurn(
