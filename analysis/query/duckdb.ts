@@ -17,12 +17,12 @@ export async function withDuckDb<T>(
   let duckdb: typeof import('@duckdb/node-api')
   try {
     duckdb = await loadDuckDb()
-    if (duckdb.version().startsWith('v1.')) throw new Error('version 1 is too old: add @latest to its name')
+    if (duckdb.version().startsWith('v1.')) throw new Error('version 1 is too old')
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException
     const problem = code === 'ERR_MODULE_NOT_FOUND' ? 'is not installed' : `does not load (${message.split('\n')[0]})`
     throw new AnalysisError(
-      `SQL and Parquet need DuckDB, which ${problem}. Run "npm install @duckdb/node-api" in the project that has Meanwhile; add --global if Meanwhile is global. ` +
+      `SQL and Parquet need DuckDB, which ${problem}. Run "npm install @duckdb/node-api@latest" in the project that has Meanwhile; add --global if Meanwhile is global. ` +
         'CSV needs nothing more: see runs.csv, summary.csv and meanwhile export --long.',
       { cause },
     )

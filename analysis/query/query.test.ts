@@ -174,6 +174,7 @@ describe.skipIf(!hasDuckDb)('a query', () => {
     const harmless = `select 'export database', '(copy to', copy similar to 'ä.' from (select 'ä€' as copy); -- copy to`
     expect((await queryResults(harmless, folders)).rows).toEqual([['export database', '(copy to', true]])
     await expect(queryResults('select 1 /* open', folders)).rejects.toThrow('The query cannot be run')
+    await expect(writeParquet(file, 'select 1 /* open', folders)).rejects.toThrow('The query cannot be run')
     await expect(queryResults('/* a /* b */ c */;', folders)).rejects.toThrow('The query is empty')
   })
 
@@ -207,7 +208,7 @@ describe('without DuckDB', () => {
       throw Object.assign(new Error('Cannot find package'), { code: 'ERR_MODULE_NOT_FOUND' })
     }
     await expect(queryResults('select 1', folders, async () => missing())).rejects.toThrow(
-      /DuckDB, which is not installed. Run "npm install @duckdb\/node-api" in .* --global .* CSV needs nothing more/,
+      /DuckDB, which is not installed. Run "npm install @duckdb\/node-api@latest" in .* --global .* CSV needs nothing more/,
     )
   })
 })

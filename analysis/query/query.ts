@@ -53,6 +53,8 @@ export async function writeParquet(
   const draft = join(scratch.path, 'answer.parquet')
   await withTables(folders, sql, loadDuckDb, async (connection) => {
     const query = await checkedQuery(connection, sql)
+    // The end that was cut off may be a comment that is not closed.
+    await connection.extractStatements(sql)
     await connection.run(`COPY (${query}) TO ${sqlText(draft)} (FORMAT parquet, COMPRESSION zstd)`)
   })
   writeWholeFile(path, chunksOf(draft))
