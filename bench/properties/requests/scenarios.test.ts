@@ -180,6 +180,41 @@ describe('a log of a request each second for a minute', () => {
       expect(runs[0]!.responses[metric]).toBeCloseTo((59 * 0.5 + 6000) / 60, 9)
   })
 
+  it('has the times of all messages in a queue, also of the last one in service', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(queued.csv time)', calls: 'jobs' },
+      jobs: { part: 'queue', consumers: 2, calls: 'web' },
+      web: { part: 'station', servers: 2, work: 'trace(queued.csv work)' },
+    }
+    const { runs } = await sweep(write('queued', calm.with(30, [30.5, 6000]), { system }))
+    for (const metric of ['jobs.meanTime', 'web.meanTime'])
+      expect(runs[0]!.responses[metric]).toBeCloseTo((59 * 0.5 + 6000) / 60, 9)
+  })
+
+  it('waits for a slow request in service if the horizon is Infinity', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(last.csv time)', calls: 'web' },
+      web: { part: 'station', work: 'trace(last.csv work)' },
+    }
+    const { runs } = await sweep(write('last', calm.with(59, [59.5, 30]), { system, run: { horizon: 'Infinity' } }))
+    expect(runs[0]!.responses['web.meanTime']).toBeCloseTo((59 * 0.5 + 30) / 60, 9)
+    // The log is replayed from its first arrival.
+    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(60 / (59 + 30), 3)
+  })
+
+  it('does not measure the wait for requests that hang if the horizon is Infinity', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(hung.csv time)', calls: 'pick' },
+      pick: { part: 'balancer', calls: 'web' },
+      web: { part: 'service', copies: 1, threads: 100, work: '10ms', calls: 'db' },
+      db: { part: 'station', work: '100ms' },
+      scaler: { part: 'autoscaler', scales: 'web', min: 1, max: 1 },
+    }
+    const faults = [{ kind: 'pause', parts: 'db', at: '50s' }]
+    const { runs } = await sweep(write('hung', calm, { system, faults, run: { horizon: 'Infinity', replications: 2 } }))
+    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(50 / 60, 2)
+  })
+
   it('says how to measure its backlog if most of its requests end after it', async () => {
     const fix = { arrivalRate: 'trace(late.csv time)', blocking: 100, cpu: 0 }
     const { runs } = await sweep(write('late', calm, { model: 'threads/thread-pool', fix }))

@@ -64,13 +64,17 @@ const checksPerHorizon = 4096
 /** A backlog is left as it is once this many events have passed without a change in it. */
 const idleEvents = 1e5
 
-/** Goes on until the requests have ended and the queues are empty, or the rest of the requests hang. */
+/**
+ * Goes on until the requests have ended and all queues and servers are empty, or the rest of the requests hang.
+ * @param read for a run that measures its backlog: a wait for requests that turn out to hang is not measured
+ * @returns also the responses from before such a wait
+ */
 export function* drain(
   sim: Simulation,
   cohorts: readonly Cohort[],
   runUntil: (end: number) => Generator<void, StopReason, void>,
-  { measuresBacklog }: Ending,
-): Generator<void, StopReason, void> {
+  read?: () => Given,
+): Generator<void, { stop: StopReason; beforeWait: EndOfWindow | undefined }, void> {
   const levels = sim.monitors.filter((one) => one instanceof TimeWeighted)
   const totalOf = (ending: string): (() => number) => {
     const chosen = levels.filter(({ name }) => name.endsWith(ending))
@@ -79,19 +83,25 @@ export function* drain(
   const waiting = totalOf('.queue')
   const busy = totalOf('.busy')
   const open = (): number => cohorts.reduce((sum, cohort) => sum + cohort.open, 0)
-  const backlog = (): number => waiting() + (cohorts.length > 0 ? open() : busy())
+  const backlog = (): number => waiting() + busy() + open()
   let least = { backlog: backlog(), time: sim.now, events: sim.executed }
   const isOverdue = (cohort: Cohort): boolean =>
     cohort.open === 0 ||
     (cohort.mayHang && cohort.latency.count > 0 && sim.now - least.time > hanging.age * cohort.latency.max)
-  // A request in service may only be slow. To wait for it costs nothing, unless that time is measured.
-  const isStuck = (): boolean => open() > 0 && cohorts.every(isOverdue) && (measuresBacklog || busy() === 0)
   let stop: StopReason = 'horizon'
-  while (stop === 'horizon' && least.backlog > 0 && sim.executed - least.events < idleEvents && !isStuck()) {
+  let beforeWait: EndOfWindow | undefined
+  while (stop === 'horizon' && least.backlog > 0 && sim.executed - least.events < idleEvents) {
+    if (open() > 0 && cohorts.every(isOverdue)) {
+      // A request in service may only be slow.
+      if (busy() === 0) break
+      beforeWait ??= read && { given: tryToRead(read), remarks: [] }
+    }
     stop = yield* runUntil(sim.now * (1 + 1 / checksPerHorizon))
-    if (backlog() < least.backlog) least = { backlog: backlog(), time: sim.now, events: sim.executed }
+    if (backlog() >= least.backlog) continue
+    least = { backlog: backlog(), time: sim.now, events: sim.executed }
+    beforeWait = undefined
   }
-  return stop
+  return { stop, beforeWait }
 }
 
 /**

@@ -199,7 +199,9 @@ export function* simulateInStretches(
     let window: EndOfWindow | undefined
     if (ending && stop === 'horizon') {
       if (!ending.measuresBacklog) window = readWindow(model, cohorts, readMetrics)
-      stop = yield* drain(sim, cohorts, runUntil, ending)
+      const drained = yield* drain(sim, cohorts, runUntil, ending.measuresBacklog ? readMetrics : undefined)
+      stop = drained.stop
+      window ??= drained.beforeWait
     }
     audit(sim)
     const accounts = closeAccounts(sim, scripted)
