@@ -55,7 +55,7 @@ it('takes back one step at Ctrl+Z, and undoes a key that replaces the whole text
 it("keeps the error, the earlier value and the comment of a fault's field", async ({ page, address }) => {
   const slow = `${shop}faults:\n  - kind: slow\n    part: web\n    by: 10\n    for: 5s # from the report\n`
   await page.goto(address + linkTo(slow, 'drawing'))
-  await page.getByLabel('Times slower').selectText()
+  await page.getByRole('textbox', { name: 'Times slower' }).selectText()
   await page.keyboard.type('2,5')
   await page.getByLabel('Lasts').clear()
   await page.keyboard.type('6s')
@@ -65,7 +65,7 @@ it("keeps the error, the earlier value and the comment of a fault's field", asyn
   await file(page).focus()
   await expect.poll(() => file(page).inputValue()).not.toContain('for:')
   await file(page).fill(slow.replace('by: 10', 'by: 7'))
-  await expect.poll(() => page.getByLabel('Times slower').inputValue()).toBe('7')
+  await expect.poll(() => page.getByRole('textbox', { name: 'Times slower' }).inputValue()).toBe('7')
 })
 
 it('says so if the browser does not store the drawing', async ({ page, address }) => {
