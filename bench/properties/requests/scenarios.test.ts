@@ -198,7 +198,7 @@ describe('a log of a request each second for a minute', () => {
     }
     const { runs } = await sweep(write('last', calm.with(59, [59.5, 30]), { system, run: { horizon: 'Infinity' } }))
     expect(runs[0]!.responses['web.meanTime']).toBeCloseTo((59 * 0.5 + 30) / 60, 9)
-    // The log is replayed from its first arrival.
+    // The log is replayed from its first arrival, and the end is noticed within 0.025 % of its time.
     expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(60 / (59 + 30), 3)
   })
 
@@ -212,6 +212,7 @@ describe('a log of a request each second for a minute', () => {
     }
     const faults = [{ kind: 'pause', parts: 'db', at: '50s' }]
     const { runs } = await sweep(write('hung', calm, { system, faults, run: { horizon: 'Infinity', replications: 2 } }))
+    // The rate also covers the 0.22 s, twice the latency, after which requests are taken to hang.
     expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(50 / 60, 2)
   })
 
