@@ -4,7 +4,6 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { installedCopy, type InstalledCopy } from './installed-copy.ts'
 
-/** 80 runs of some 15 ms each: long enough to lose a worker in the middle. */
 const study = 'model: faulty/moody\ntitle: fleet\nvary: { work: [30000, 30001] }\nrun: { replications: 40 }\n'
 
 /** A model of the user, which the machines of a fleet have never seen. */

@@ -44,6 +44,8 @@ export interface InstalledCopy {
   start(...words: string[]): ChildProcess
   /** The same, with more in its environment. */
   startWith(more: Readonly<Record<string, string>>, ...words: string[]): ChildProcess
+  /** Runs of `faulty/moody` sleep during the action, so that it finds a sweep unfinished, however fast the machine is. */
+  whileSlow<T>(action: () => Promise<T>): Promise<T>
   remove(): void
 }
 
@@ -118,13 +120,20 @@ export function installedCopy(compiled = distRoot): InstalledCopy {
     },
     start: (...words) => start({}, words),
     startWith: (more, ...words) => start(more, words),
+    whileSlow: (action) => {
+      const sign = write(join(root, 'slow'), '')
+      return action().finally(() => rmSync(sign))
+    },
     remove: () => rmSync(root, { recursive: true, force: true }),
   }
 }
 
 /** A model that does what its `mood` says. `work` is the number of events of one run, to make it last. */
 const moody = `
+import { existsSync } from 'node:fs'
 import { defineModel, choice, integer } from '../../framework/model/definition.js'
+// Not beside the model, whose files are part of the id of a run.
+const slow = new URL('../../../../slow', import.meta.url)
 const moods = ['fine', 'throws', 'exits', 'waits', 'negative', 'hoards', 'missing']
 export default defineModel({
   name: 'faulty/moody',
@@ -138,6 +147,7 @@ export default defineModel({
   run: { horizon: 1, replications: 3 },
   check: (p) => (p.mood === 'throws' && p.work === 13 ? 'thirteen is unlucky.' : undefined),
   build(sim, p) {
+    if (existsSync(slow)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200)
     const stream = sim.stream('value')
     let left = p.work
     const step = () => { if (--left > 0) sim.schedule(stream.uniform01() / p.work / 2, step) }

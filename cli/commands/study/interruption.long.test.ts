@@ -5,7 +5,6 @@ import { setTimeout } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { installedCopy, type InstalledCopy } from '../../testing/installed-copy.ts'
 
-// 120 runs of a few milliseconds each: long enough to be caught in the middle.
 const study = 'model: faulty/moody\ntitle: slow\nvary: { work: [10000, 10001] }\nrun: { replications: 60 }\n'
 const total = 120
 /** Milliseconds in which a command ends at ^C: a second, and what a busy machine takes to give it its turn. */
@@ -30,13 +29,15 @@ async function interrupted(
   signal: NodeJS.Signals,
   studyFile = 'slow.yaml',
 ): Promise<{ code: number | null; err: string; saved: number }> {
-  const child = copy.start('sweep', studyFile, '--out', out, '--jobs', '2')
   let err = ''
-  child.stderr!.on('data', (data: Buffer) => (err += data.toString()))
-  const ended = new Promise<number | null>((resolve) => child.on('close', resolve))
-  while (savedRuns(out) < 5 && child.exitCode === null) await setTimeout(5)
-  child.kill(signal)
-  const code = await ended
+  const code = await copy.whileSlow(async () => {
+    const child = copy.start('sweep', studyFile, '--out', out, '--jobs', '2')
+    child.stderr!.on('data', (data: Buffer) => (err += data.toString()))
+    const ended = new Promise<number | null>((resolve) => child.on('close', resolve))
+    while (savedRuns(out) < 5 && child.exitCode === null) await setTimeout(5)
+    child.kill(signal)
+    return ended
+  })
   expect(existsSync(file(out, 'runs.csv')), 'the sweep was over before the signal').toBe(false)
   return { code, err, saved: savedRuns(out) }
 }
@@ -103,8 +104,10 @@ describe('a current folder that is deleted', () => {
   it('costs no tables when that happens in the middle of a sweep', async () => {
     const child = spawn(...shell('mkdir lost; cd lost', 'sweep', '../slow.yaml', '--out', 'out', '--jobs', '2'))
     const ended = new Promise((resolve) => child.on('close', resolve))
-    while (savedRuns('lost/out') < 5 && child.exitCode === null) await setTimeout(5)
-    rmSync(file('lost'), { recursive: true })
+    await copy.whileSlow(async () => {
+      while (savedRuns('lost/out') < 5 && child.exitCode === null) await setTimeout(5)
+      rmSync(file('lost'), { recursive: true })
+    })
     await ended
     expect(readFileSync(file('lost', 'out', 'runs.csv'), 'utf8').split('\n')).toHaveLength(total + 2)
   })

@@ -54,8 +54,10 @@ describe.skipIf(redisProblem !== undefined)(`a Redis in trouble${skipped}`, () =
     const env = { MEANWHILE_REDIS: redis.url.replace('//', '//enough:x@') }
     const worker = fleet.start(redis.env, 'worker', '--jobs', '1')
     const sweep = fleet.start(env, 'sweep', 'fleet.yaml', '--out', 'full', '--executor', 'bullmq')
-    await until(() => fleet.runsIn('full', 'journal.ndjson') > 0)
-    redis.ask('config', 'set', 'maxmemory', '1')
+    await fleet.whileSlow(async () => {
+      await until(() => fleet.runsIn('full', 'journal.ndjson') > 0)
+      redis.ask('config', 'set', 'maxmemory', '1')
+    })
     await until(() => worker.said().includes('is temporarily rejecting requests: OOM'))
     redis.ask('config', 'set', 'maxmemory', '0')
     expect([await sweep.ended, sweep.said()]).toEqual([0, expect.stringContaining(`= ${fleet.total} runs`) as string])
@@ -69,8 +71,10 @@ describe.skipIf(redisProblem !== undefined)(`a Redis in trouble${skipped}`, () =
     redis.ask('flushall')
     const worker = fleet.start(redis.env, 'worker', '--jobs', '1')
     const sweep = fleet.start(redis.env, 'sweep', 'fleet.yaml', '--out', 'again', '--executor', 'bullmq')
-    await until(() => fleet.runsIn('again', 'journal.ndjson') > 0)
-    await redis.stop()
+    await fleet.whileSlow(async () => {
+      await until(() => fleet.runsIn('again', 'journal.ndjson') > 0)
+      await redis.stop()
+    })
     await redis.start()
     expect([await sweep.ended, sweep.said()]).toEqual([0, expect.stringContaining(`= ${fleet.total} runs`) as string])
     expect(fleet.tables('again')).toEqual(fleet.tables('alone'))
@@ -93,8 +97,10 @@ describe.skipIf(redisProblem !== undefined)(`a Redis in trouble${skipped}`, () =
     const worker = fleet.start(redis.env, 'worker', '--jobs', '1')
     const words = ['sweep', 'fleet.yaml', '--out', 'away']
     const sweep = fleet.start(redis.env, ...words, '--executor', 'bullmq', '--fresh')
-    await until(() => fleet.runsIn('away', 'journal.ndjson') > 0)
-    await redis.stop()
+    await fleet.whileSlow(async () => {
+      await until(() => fleet.runsIn('away', 'journal.ndjson') > 0)
+      await redis.stop()
+    })
     await until(() => [sweep, worker].every(({ said }) => said().includes('was lost')))
     const began = performance.now()
     for (const { child } of [sweep, worker]) child.kill('SIGINT')

@@ -41,10 +41,12 @@ describe.skipIf(redisProblem !== undefined)(`a sweep on a real Redis${skipped}`,
     const sweep = ['sweep', 'fleet.yaml', '--out', 'redis', '--executor', 'bullmq']
     const doomed = fleet.start(redis.env, 'worker', '--jobs', '1')
     const first = fleet.start(redis.env, ...sweep)
-    await until(() => fleet.runsIn('redis', 'journal.ndjson') > 0)
-    doomed.child.kill('SIGKILL')
-    first.child.kill('SIGKILL')
-    await Promise.all([doomed.ended, first.ended])
+    await fleet.whileSlow(async () => {
+      await until(() => fleet.runsIn('redis', 'journal.ndjson') > 0)
+      doomed.child.kill('SIGKILL')
+      first.child.kill('SIGKILL')
+      await Promise.all([doomed.ended, first.ended])
+    })
     expect(fleet.runsIn('redis', 'journal.ndjson')).toBeLessThan(fleet.total)
     const worker = fleet.start(redis.env, 'worker', '--jobs', '1')
     const second = fleet.start(redis.env, ...sweep)

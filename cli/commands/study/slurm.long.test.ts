@@ -37,15 +37,17 @@ describe.skipIf(slurmProblem !== undefined)(`a sweep on a real Slurm${skipped}`,
   it('gives the bytes of a local one, though a task is killed in the middle and the sweep itself, too', async () => {
     const sweep = ['sweep', 'fleet.yaml', '--out', 'slurm', '--executor', 'slurm', '--tasks', '3']
     const first = fleet.start(slurm.env, ...sweep)
-    // The cluster takes no array of three.
-    await until(() => first.said().includes(`${fleet.total} runs in 2 tasks`))
     const folder = fleet.file('slurm', 'slurm')
     const results = (): string[] =>
       existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.ndjson')) : []
-    await until(() => results().some((name) => fleet.runsIn('slurm', 'slurm', name) > 0))
-    killTask(folder)
-    first.child.kill('SIGKILL')
-    await first.ended
+    await fleet.whileSlow(async () => {
+      // The cluster takes no array of three.
+      await until(() => first.said().includes(`${fleet.total} runs in 2 tasks`))
+      await until(() => results().some((name) => fleet.runsIn('slurm', 'slurm', name) > 0))
+      killTask(folder)
+      first.child.kill('SIGKILL')
+      await first.ended
+    })
     expect(existsSync(fleet.file('slurm', 'runs.csv'))).toBe(false)
     const second = fleet.start(slurm.env, ...sweep)
     expect([await second.ended, second.said()]).toEqual([0, expect.stringContaining(`= ${fleet.total} runs`) as string])
@@ -71,8 +73,10 @@ describe.skipIf(slurmProblem !== undefined)(`a sweep on a real Slurm${skipped}`,
 
   it('loses nothing when the controller of Slurm is killed in the middle and comes back', async () => {
     const sweep = fleet.start(slurm.env, 'sweep', 'fleet.yaml', '--out', 'headless', '--executor', 'slurm')
-    await until(() => fleet.runsIn('headless', 'journal.ndjson') > 0)
-    await slurm.behead()
+    await fleet.whileSlow(async () => {
+      await until(() => fleet.runsIn('headless', 'journal.ndjson') > 0)
+      await slurm.behead()
+    })
     await slurm.restart()
     expect([await sweep.ended, sweep.said()]).toEqual([0, expect.stringContaining(`= ${fleet.total} runs`) as string])
     expect(fleet.tables('headless')).toEqual(fleet.tables('alone'))
