@@ -33,6 +33,20 @@ it('is told by part, without what each calls', () => {
   })
 })
 
+it('leaves out health checks', () => {
+  const times = timesOf({
+    clients,
+    api: { part: 'station', servers: 9, work: 1, calls: 'pick' },
+    pick: { part: 'balancer', calls: 'disk' },
+    disk: { part: 'station', copies: 2, servers: 9, work: 0.25 },
+    check: { part: 'health-check', watches: 'disk', tells: 'pick' },
+  })
+  expect(Object.fromEntries(times.map(({ part, rounded }) => [part, rounded]))).toMatchObject({
+    api: [1, 0, 1, 0.8],
+    disk: [1, 0, 0.25, 0.2],
+  })
+})
+
 it('is shared by calls that are made at once', () => {
   const times = timesOf({
     clients,

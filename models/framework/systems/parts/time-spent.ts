@@ -92,9 +92,9 @@ export class RequestSample<Traced extends { readonly hash: number }> {
     this.from = from
   }
 
-  /** Whether to trace a request. One that is not traced at its first call never is. */
-  takes({ number, enteredAt }: Job): boolean {
-    if (hashOf(number) >= this.threshold || enteredAt < this.from) return false
+  /** Whether to trace a request. One that is not traced at its first call never is, nor is a health check. */
+  takes({ number, enteredAt, isProbe }: Job): boolean {
+    if (isProbe || hashOf(number) >= this.threshold || enteredAt < this.from) return false
     if (++this.begun <= maxTraced) return true
     this.threshold /= 2
     this.begun /= 2
