@@ -212,8 +212,77 @@ describe('a log of a request each second for a minute', () => {
     }
     const faults = [{ kind: 'pause', parts: 'db', at: '50s' }]
     const { runs } = await sweep(write('hung', calm, { system, faults, run: { horizon: 'Infinity', replications: 2 } }))
-    // The rate also covers the 0.22 s, twice the latency, after which requests are taken to hang.
-    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(50 / 60, 2)
+    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(50 / 60, 9)
+    expect(runs[0]!.remarks).toContainEqual(expect.objectContaining({ kind: 'censored', subject: 'clients' }))
+  })
+
+  it('has the time of a job whose caller has given up, and rates until then if the horizon is Infinity', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(left.csv time)', calls: 'caller' },
+      caller: { part: 'retry', timeout: 2, attempts: 1, calls: 'web' },
+      web: { part: 'station', servers: 2, work: 'trace(left.csv work)' },
+    }
+    const { runs } = await sweep(write('left', calm.with(59, [59.5, 600]), { system, run: { horizon: 'Infinity' } }))
+    expect(runs[0]!.responses['web.meanTime']).toBeCloseTo((59 * 0.5 + 600) / 60, 9)
+    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(59 / (59 + 2), 3)
+  })
+
+  it('has the time of a message that awaits its next delivery', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(again.csv time)', calls: 'jobs' },
+      jobs: { part: 'queue', pause: 100, calls: 'web' },
+      web: { part: 'station', work: 0.1 },
+    }
+    const faults = [{ kind: 'crash', parts: 'web', at: 58.5, for: 1 }]
+    const { runs } = await sweep(write('again', calm, { system, faults, run: { replications: 2 } }))
+    expect(runs[0]!.responses['jobs.meanTime']).toBeCloseTo((59 * 0.1 + 100.1) / 60, 9)
+    expect(runs[0]!.responses['jobs.tries']).toBeCloseTo(61 / 60, 9)
+  })
+
+  it('counts requests as failed if a server stops for good while it serves one', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(stopped.csv time)', calls: 'db' },
+      db: { part: 'station', work: 0.1 },
+    }
+    const faults = [{ kind: 'pause', parts: 'db', at: 50.05 }]
+    const { runs } = await sweep(write('stopped', calm, { system, faults, run: { replications: 2 } }))
+    for (const metric of ['clients.success', 'clients.throughput'])
+      expect(runs[0]!.responses[metric]).toBeCloseTo(50 / 60, 9)
+  })
+
+  it('ends its health checks with its last request', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(checked.csv time)', calls: 'pick' },
+      pick: { part: 'balancer', calls: 'web' },
+      web: { part: 'station', copies: 20, servers: 4, work: 0.6 },
+      check: { part: 'health-check', watches: 'web', tells: 'pick', every: 1 },
+    }
+    const { runs } = await sweep(write('checked', calm, { system, run: { horizon: 'Infinity', replications: 2 } }))
+    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(1, 9)
+    // 60 requests and 1200 checks, with a few events each.
+    expect(runs[0]!.events).toBeLessThan(10 * 1260)
+  })
+
+  describe('whose requests all arrive at once, at a server that stops for good after nine', () => {
+    const batch = Array.from({ length: 20 }, () => [0, 0.1] as const)
+    const faults = [{ kind: 'pause', parts: 'db', at: 0.95 }]
+    const db = { part: 'station', work: 0.1 }
+    const timers = {
+      pick: { part: 'balancer', calls: 'db' },
+      db: { ...db, copies: 1 },
+      scaler: { part: 'autoscaler', scales: 'db', min: 1, max: 1 },
+    }
+    const caller = { part: 'retry', timeout: 5, attempts: 1 }
+
+    it.each([
+      ['time-outs', { front: { ...caller, calls: 'db' }, db }, 'clients.throughput', 9 / 5],
+      ['time-outs-and-timers', { front: { ...caller, calls: 'pick' }, ...timers }, 'clients.throughput', 9 / 5],
+      ['queue-and-timers', { front: { part: 'queue', calls: 'pick' }, ...timers }, 'front.done', 9],
+    ])('does not measure the wait for the work that hangs: %s', async (name, parts, metric, rate) => {
+      const system = { clients: { part: 'open-clients', rate: `trace(${name}.csv time)`, calls: 'front' }, ...parts }
+      const { runs } = await sweep(write(name, batch, { system, faults, run: { replications: 2 } }))
+      expect(runs[0]!.responses[metric]).toBeCloseTo(rate, 2)
+    })
   })
 
   it('says how to measure its backlog if most of its requests end after it', async () => {

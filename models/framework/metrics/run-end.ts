@@ -18,6 +18,10 @@ export interface RunEnd {
   closeAccount?(hasScript?: boolean): Account
   /** @internal The requests that are open at it. Their course shows whether the run has settled. */
   readonly backlog?: Backlog
+  /** @internal The number of its unfinished jobs whose senders have had their answer already. */
+  messages?(): number
+  /** @internal The last request of a load has ended, so the part is to start no more work of its own. */
+  endBackgroundWork?(): void
   /** The part's warnings about a run that has come to its end. It may throw, and the run then fails. */
   remarks?(hasScript?: boolean): readonly Remark[]
   /**
@@ -48,6 +52,16 @@ export const hasAccounts = (sim: Simulation): boolean =>
   (ends.get(sim) ?? []).some((end) => end.closeAccount !== undefined)
 
 export const openRequestsIn = (sim: Simulation): Backlog[] => (ends.get(sim) ?? []).flatMap((end) => end.backlog ?? [])
+
+/** Makes a function that counts the unfinished messages of all parts. */
+export function messagesIn(sim: Simulation): () => number {
+  const holders = (ends.get(sim) ?? []).filter((end) => end.messages !== undefined)
+  return () => holders.reduce((sum, end) => sum + end.messages!(), 0)
+}
+
+export function endBackgroundWork(sim: Simulation): void {
+  for (const end of ends.get(sim) ?? []) end.endBackgroundWork?.()
+}
 
 export function auditParts(sim: Simulation): void {
   for (const end of ends.get(sim) ?? []) end.audit?.()

@@ -8,11 +8,13 @@ import { hanging } from '../metrics/account.ts'
 import type { Cohort } from '../metrics/cohort.ts'
 import { declaredName } from '../metrics/levels.ts'
 import type { Remark } from '../metrics/remarks.ts'
+import { endBackgroundWork, messagesIn } from '../metrics/run-end.ts'
 import type { Window } from '../run-length/sufficient-window.ts'
 import { caught } from '../values/value-problem.ts'
 import type { Model } from './declaration.ts'
 import type { Given } from './responses.ts'
 import { endOfLoad, type Scenario } from './scenario.ts'
+import { type RunUntil, untilStalled } from './terminating.ts'
 
 /** How a run goes on after its load. */
 interface Ending {
@@ -37,10 +39,30 @@ export function endingOf(
   return at === horizon ? { at, measuresBacklog: isBatch } : undefined
 }
 
-/** What is noted when the load ends. */
-export interface EndOfWindow {
+/** What is noted at the end of the time that rates cover. */
+interface EndOfWindow {
   readonly given: Given
   readonly remarks: readonly Remark[]
+}
+
+/** Runs until the load has ended and its backlog has drained. A run that ends before its load has no `window`. */
+export function* runLoad(
+  model: Model,
+  sim: Simulation,
+  cohorts: readonly Cohort[],
+  { at, measuresBacklog }: Ending,
+  { runUntil, read }: { readonly runUntil: RunUntil; readonly read: () => Given },
+): Generator<void, { stop: StopReason; window?: EndOfWindow }, void> {
+  const advance = cohorts.length > 0 ? (end: number) => untilStalled(sim, runUntil, end) : runUntil
+  const stopOfLoad = yield* advance(at)
+  if (stopOfLoad !== 'horizon') return { stop: stopOfLoad }
+  const remarks = measuresBacklog ? [] : lateRequests(model, cohorts)
+  let given = tryToRead(read)
+  // Rates end with the last request that does end, however long the run waits for other work.
+  const stop = yield* drain(sim, cohorts, advance, () => {
+    if (measuresBacklog) given = tryToRead(read)
+  })
+  return { stop, window: { given, remarks } }
 }
 
 /** The responses of a model that gives them only at the end of a run are empty. */
@@ -49,14 +71,12 @@ function tryToRead(read: () => Given): Given {
   return given instanceof Error ? {} : given
 }
 
-export function readWindow({ run }: Model, cohorts: readonly Cohort[], read: () => Given): EndOfWindow {
+function lateRequests({ run }: Model, cohorts: readonly Cohort[]): Remark[] {
   const isMostlyOpen = cohorts.reduce((sum, { open, latency, failed }) => sum + open - latency.count - failed, 0) > 0
   const text =
     'Most requests end after the last arrival, and rates cover only the time until then. To measure until the last request has ended, set the horizon to Infinity.'
   // A model that ends by itself takes no such horizon.
-  const remarks: Remark[] =
-    isMostlyOpen && run.horizon < Infinity ? [{ kind: 'misleading', subject: 'throughput', text }] : []
-  return { given: tryToRead(read), remarks }
+  return isMostlyOpen && run.horizon < Infinity ? [{ kind: 'misleading', subject: 'throughput', text }] : []
 }
 
 /** How often in each horizon a run is asked whether its backlog has drained. A late check would lower the rates of a batch. */
@@ -65,16 +85,15 @@ const checksPerHorizon = 4096
 const idleEvents = 1e5
 
 /**
- * Goes on until the requests have ended and all queues and servers are empty, or the rest of the requests hang.
- * @param read for a run that measures its backlog: a wait for requests that turn out to hang is not measured
- * @returns also the responses from before such a wait
+ * Goes on until the requests and messages have ended and all queues and servers are empty, or the rest of them hang.
+ * @param onProgress called whenever fewer requests and messages are left than ever before
  */
-export function* drain(
+function* drain(
   sim: Simulation,
   cohorts: readonly Cohort[],
-  runUntil: (end: number) => Generator<void, StopReason, void>,
-  read?: () => Given,
-): Generator<void, { stop: StopReason; beforeWait: EndOfWindow | undefined }, void> {
+  runUntil: RunUntil,
+  onProgress: () => void,
+): Generator<void, StopReason, void> {
   const levels = sim.monitors.filter((one) => one instanceof TimeWeighted)
   const totalOf = (ending: string): (() => number) => {
     const chosen = levels.filter(({ name }) => name.endsWith(ending))
@@ -82,26 +101,27 @@ export function* drain(
   }
   const waiting = totalOf('.queue')
   const busy = totalOf('.busy')
+  const messages = messagesIn(sim)
   const open = (): number => cohorts.reduce((sum, cohort) => sum + cohort.open, 0)
-  const backlog = (): number => waiting() + busy() + open()
-  let least = { backlog: backlog(), time: sim.now, events: sim.executed }
+  // Besides requests, servers have health checks, and work whose caller has given up.
+  const jobs = (): number => waiting() + busy()
+  const requests = (): number => messages() + (cohorts.length > 0 ? open() : jobs())
+  let least = { requests: requests(), jobs: jobs(), time: sim.now, events: sim.executed }
   const isOverdue = (cohort: Cohort): boolean =>
     cohort.open === 0 ||
     (cohort.mayHang && cohort.latency.count > 0 && sim.now - least.time > hanging.age * cohort.latency.max)
+  // A request in service may only be slow.
+  const isStuck = (): boolean => open() > 0 && cohorts.every(isOverdue) && busy() + messages() === 0
   let stop: StopReason = 'horizon'
-  let beforeWait: EndOfWindow | undefined
-  while (stop === 'horizon' && least.backlog > 0 && sim.executed - least.events < idleEvents) {
-    if (open() > 0 && cohorts.every(isOverdue)) {
-      // A request in service may only be slow.
-      if (busy() === 0) break
-      beforeWait ??= read && { given: tryToRead(read), remarks: [] }
-    }
+  while (stop === 'horizon' && requests() + jobs() > 0 && sim.executed - least.events < idleEvents && !isStuck()) {
+    if (requests() === 0) endBackgroundWork(sim)
     stop = yield* runUntil(sim.now * (1 + 1 / checksPerHorizon))
-    if (backlog() >= least.backlog) continue
-    least = { backlog: backlog(), time: sim.now, events: sim.executed }
-    beforeWait = undefined
+    const left = { requests: Math.min(least.requests, requests()), jobs: Math.min(least.jobs, jobs()) }
+    if (left.requests < least.requests) onProgress()
+    if (left.requests < least.requests || left.jobs < least.jobs)
+      least = { ...left, time: sim.now, events: sim.executed }
   }
-  return { stop, beforeWait }
+  return stop
 }
 
 /**

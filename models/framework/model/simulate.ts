@@ -24,8 +24,8 @@ import { seenBacklog } from './seen-backlog.ts'
 import { holdsFor } from './copied.ts'
 import { keepCohorts } from '../metrics/cohort.ts'
 import { endOfLoad, scenarioOf } from './scenario.ts'
-import { averagesOverTime, drain, endingOf, type EndOfWindow, readWindow } from './end-of-load.ts'
-import { followRequests, isOfSteadyState } from './terminating.ts'
+import { averagesOverTime, endingOf, runLoad } from './end-of-load.ts'
+import { followRequests, isOfSteadyState, type RunUntil } from './terminating.ts'
 
 export type { Run, RunOfStudy } from './run.ts'
 
@@ -193,16 +193,9 @@ export function* simulateInStretches(
     const recordsCourses = run.notesCourses === true && scripted !== true && end > warmUp && end < Infinity
     const recorder = recordsCourses ? new Courses(sim, model.metrics, model.system !== undefined) : undefined
     const ending = cohorts && endingOf(scenarioOf(model, resolved), { warmUp, horizon }, cohorts)
-    let stop = yield* recorder === undefined
-      ? runUntil(ending?.at ?? horizon)
-      : inBatches(recorder, { warmUp, end, horizon }, runUntil)
-    let window: EndOfWindow | undefined
-    if (ending && stop === 'horizon') {
-      if (!ending.measuresBacklog) window = readWindow(model, cohorts, readMetrics)
-      const drained = yield* drain(sim, cohorts, runUntil, ending.measuresBacklog ? readMetrics : undefined)
-      stop = drained.stop
-      window ??= drained.beforeWait
-    }
+    const { stop, window } = ending
+      ? yield* runLoad(model, sim, cohorts, ending, { runUntil, read: readMetrics })
+      : { stop: yield* recorder ? inBatches(recorder, { warmUp, end, horizon }, runUntil) : runUntil(horizon) }
     audit(sim)
     const accounts = closeAccounts(sim, scripted)
     const given = readMetrics()
@@ -283,7 +276,7 @@ const ignoredWarmUp: Remark = {
 function* inBatches(
   courses: Courses,
   { warmUp, end, horizon }: Record<'warmUp' | 'end' | 'horizon', number>,
-  runUntil: (end: number) => Generator<void, StopReason, void>,
+  runUntil: RunUntil,
 ): Generator<void, StopReason, void> {
   for (let i = 1; ; i++) {
     const batchEnd = i === batches ? horizon : warmUp + ((end - warmUp) * i) / batches
@@ -340,7 +333,7 @@ function* observeSeries(
   sim: Simulation,
   readMetrics: () => Given,
   { warmUp, horizon, intervals, percentiles = [] }: RunOfStudy & { readonly intervals: number },
-  runUntil: (end: number) => Generator<void, StopReason, void>,
+  runUntil: RunUntil,
 ): Generator<void, RunResult, void> {
   const names = [...Object.keys(model.metrics), ...percentiles.map(({ name }) => name)]
   const series = Object.fromEntries(names.map((name): [string, (number | null)[]] => [name, []]))

@@ -36,13 +36,27 @@ interface Measured {
 export const isOfSteadyState = ({ kind, overstates }: Remark): boolean =>
   kind === 'unstable' || (kind === 'short' && !overstates)
 
+/** Runs up to a time, and yields at each pause. */
+export type RunUntil = (end: number) => Generator<void, StopReason, void>
+
+/** Runs up to a time. A stall is no error, since the accounts report the requests that it leaves open. */
+export function* untilStalled(sim: Simulation, runUntil: RunUntil, end: number): Generator<void, StopReason, void> {
+  try {
+    return yield* runUntil(end)
+  } catch (error) {
+    if (!(error instanceof Stalled)) throw error
+    sim.idleUntil(end)
+    return 'empty'
+  }
+}
+
 /** Follows the requests of the window to their end, and returns the results with their latencies. */
 export function* followRequests(
   model: Model,
   sim: Simulation,
   cohorts: readonly Cohort[],
   measured: Measured,
-  runUntil: (end: number) => Generator<void, StopReason, void>,
+  runUntil: RunUntil,
 ): Generator<void, Pick<Measured, 'responses' | 'sketches' | 'remarks'>, void> {
   const horizon = sim.now
   const sources = sourcesOf(model, cohorts, measured)
@@ -51,13 +65,8 @@ export function* followRequests(
   const atHorizon = [...measured.remarks, ...(measured.stop === 'horizon' ? stillServed(sim) : [])]
   const isOpen = (): boolean => followed.some(({ open }) => open > 0)
   let { stop } = measured
-  try {
-    for (let i = 1; i <= furtherHorizons * checksPerHorizon && stop === 'horizon' && isOpen(); i++)
-      stop = yield* runUntil(horizon * (1 + i / checksPerHorizon))
-  } catch (error) {
-    // The requests that are stalled stay open, and are reported below.
-    if (!(error instanceof Stalled)) throw error
-  }
+  for (let i = 1; i <= furtherHorizons * checksPerHorizon && stop === 'horizon' && isOpen(); i++)
+    stop = yield* untilStalled(sim, runUntil, horizon * (1 + i / checksPerHorizon))
   // While no later request succeeds, the open ones may only be waiting for the end of an outage.
   const hangs = ({ mayHang, isOvertaken, latency }: Cohort): boolean =>
     mayHang &&

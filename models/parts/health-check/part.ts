@@ -1,4 +1,5 @@
 import { later, type ProcessBody, type RandomStream, type Simulation } from '../../../engine/index.ts'
+import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import { classMix } from '../../framework/parameters/class-mix.ts'
 import type { Resolved } from '../../framework/model/declaration.ts'
 import { orWord } from '../../framework/parameters/parameter.ts'
@@ -78,6 +79,7 @@ export class HealthCheck {
   private readonly phases: RandomStream
   private readonly calling: CallContext
   private asked = 0
+  private isLoadOver = false
 
   constructor(sim: Simulation, options: Options) {
     const { name, watches, tells } = options
@@ -96,6 +98,7 @@ export class HealthCheck {
     this.phases = sim.stream(`${name}.phases`)
     this.calling = { sim, late: failure(name, 'timed-out'), cancels: 'all', onLate: () => {} }
     this.seen = observe(sim, name)
+    onRunEnd(sim, { endBackgroundWork: () => (this.isLoadOver = true) })
     const begin = (service: Service): void => void sim.spawn(this.watch(service), { daemon: true })
     if (watches instanceof Copies) watches.forEach(begin)
     else begin(watches)
@@ -107,7 +110,7 @@ export class HealthCheck {
     yield* sim.delay(this.phases.uniform01() * p.every)
     while (this.isThere(service)) {
       const next = later(sim.now, p.every)
-      if (this.isRunning) {
+      if (this.isRunning && !this.isLoadOver) {
         const outcome = yield* this.ask(service)
         if (this.isRunning) this.judge(service, record, outcome)
       }

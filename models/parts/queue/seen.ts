@@ -45,11 +45,14 @@ export const observe = observations(
       present: sim.timeWeighted(`${name}.present`),
       /** Their number over time, if an autoscaler sets it. */
       scaled: undefined as TimeWeighted | undefined,
-      members: [] as { untouched(): Iterable<Message> }[],
+      members: [] as { readonly inside: number; untouched(): Iterable<Message> }[],
     }
     const untouched = (): Message[] => seen.members.flatMap((member) => [...member.untouched()])
     sim.inspected({ inspect: (report) => reportWaits(report, sim.now, seen.waits, untouched()) })
-    onRunEnd(sim, { remarks: () => lateDeliveries(name, seen.deliveries) })
+    onRunEnd(sim, {
+      messages: () => seen.members.reduce((sum, { inside }) => sum + inside, 0),
+      remarks: () => lateDeliveries(name, seen.deliveries),
+    })
     return seen
   },
   {
