@@ -1,11 +1,28 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { sampleRun } from '../../../analysis/testing/sample-study.ts'
+import { runHere } from '../../testing/run-here.ts'
 import { remarkLines } from './remarks.ts'
 
 const leak: RunRemark = { kind: 'leak', subject: 'server', text: '1 server leaks.' }
 const waits = (n: number): RunRemark => ({ kind: 'censored', subject: 'server.wait', text: `${n} waits go on.` })
 const run = (replication: number, ...remarks: RunRemark[]): RunRecord => sampleRun(1, 0.5, replication, { remarks })
+
+it('warns once of the jobs that are open at the end of a terminating run', async () => {
+  using folder = scratchFolder('remarks')
+  const study = join(folder.path, 'study.yaml')
+  const system = {
+    clients: { part: 'open-clients', rate: 2, calls: 'jobs' },
+    jobs: { part: 'queue', calls: 'web' },
+    web: { part: 'station', work: 1 },
+  }
+  writeFileSync(study, JSON.stringify({ system, run: { terminating: true, horizon: 100, replications: 3 } }))
+  const { err } = await runHere('run', study)
+  expect(err.match(/Jobs of "jobs" are still open/g)).toHaveLength(1)
+})
 
 describe('remarks on several runs', () => {
   it('are one line for each thing remarked on, with the number of runs that show it', () => {

@@ -34,7 +34,8 @@ export function warnOfRemarks(records: readonly RunRecord[], findings?: Findings
       `The servers cannot keep up in ${collapsed} of ${many(records.length, 'run')}, and a longer run would only get worse. Lower the load, or the number of attempts if calls are retried.`,
     )
   const isExplained = records.some(({ remarks = [] }) => remarks.some(isShortOrBiased))
-  if (!findings || isExplained) return
+  // The advice on a terminating run is one of its remarks.
+  if (!findings || isExplained || findings.description.terminating) return
   const advice = lengthAdvice(findings.description, findings.summary, findings.runs)
   if (advice) warn(advice)
 }
