@@ -250,6 +250,40 @@ describe('a log of a request each second for a minute', () => {
       expect(runs[0]!.responses[metric]).toBeCloseTo(50 / 60, 9)
   })
 
+  it('waits for a last request that is held up for long, but not in service', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(held.csv time)', calls: 'web' },
+      web: { part: 'station', work: 0.5 },
+    }
+    const faults = [{ kind: 'pause', parts: 'web', at: 58.75, for: 30 }]
+    const { runs } = await sweep(write('held', calm, { system, faults, run: { horizon: 'Infinity', replications: 2 } }))
+    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(60 / 89.25, 3)
+    expect(runs[0]!.responses['clients.unfinished']).toBe(0)
+  })
+
+  it('has the rates of messages that are sent after its last request has ended', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(after.csv time)', calls: 'caller' },
+      caller: { part: 'retry', timeout: 0.5, attempts: 1, calls: 'web' },
+      web: { part: 'station', servers: 60, work: 100, calls: 'jobs' },
+      jobs: { part: 'queue', calls: 'db' },
+      db: { part: 'station', work: 1 },
+    }
+    const { runs } = await sweep(write('after', calm, { system, run: { horizon: 'Infinity', replications: 2 } }))
+    expect(runs[0]!.responses['jobs.done']).toBeCloseTo(60 / 160, 3)
+  })
+
+  it('flags the times of a queue whose last messages are redelivered for ever', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(never.csv time)', calls: 'jobs' },
+      jobs: { part: 'queue', calls: 'web' },
+      web: { part: 'station', work: 0.1 },
+    }
+    const faults = [{ kind: 'crash', parts: 'web', at: 50.5 }]
+    const { summary } = await sweep(write('never', calm, { system, faults, run: { replications: 3 } }))
+    expect(summary.find(({ metric }) => metric === 'jobs.meanTime')!.flags).toContain('CENSORED=3')
+  })
+
   it('ends its health checks with its last request', async () => {
     const system = {
       clients: { part: 'open-clients', rate: 'trace(checked.csv time)', calls: 'pick' },
@@ -261,6 +295,17 @@ describe('a log of a request each second for a minute', () => {
     expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(1, 9)
     // 60 requests and 1200 checks, with a few events each.
     expect(runs[0]!.events).toBeLessThan(10 * 1260)
+  })
+
+  it('has no overload if its requests all arrive at once, and each finds a server', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(once.csv time)', calls: 'web' },
+      web: { part: 'station', servers: 20, work: 3 },
+    }
+    const batch = Array.from({ length: 20 }, () => [0, 3] as const)
+    const { runs } = await sweep(write('once', batch, { system }))
+    expect(runs[0]!.remarks).toBeUndefined()
+    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(20 / 3, 2)
   })
 
   describe('whose requests all arrive at once, at a server that stops for good after nine', () => {

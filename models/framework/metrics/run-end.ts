@@ -9,6 +9,13 @@ export interface Backlog {
   integral(): number
 }
 
+/** @internal A part that answers its callers before it has done their jobs. */
+export interface MessageQueue {
+  readonly name: string
+  /** The number of jobs that it has accepted and not finished. */
+  unfinished(): number
+}
+
 /** What a part does at the end of a run. */
 export interface RunEnd {
   /**
@@ -18,10 +25,10 @@ export interface RunEnd {
   closeAccount?(hasScript?: boolean): Account
   /** @internal The requests that are open at it. Their course shows whether the run has settled. */
   readonly backlog?: Backlog
-  /** @internal The number of its unfinished jobs whose senders have had their answer already. */
-  messages?(): number
-  /** @internal The last request of a load has ended, so the part is to start no more work of its own. */
-  endBackgroundWork?(): void
+  /** @internal The end of a log waits for its messages. */
+  readonly messageQueue?: MessageQueue
+  /** @internal After a log, the part starts no work of its own while no request or message is open. */
+  pauseBackgroundWork?(isPaused: boolean): void
   /** The part's warnings about a run that has come to its end. It may throw, and the run then fails. */
   remarks?(hasScript?: boolean): readonly Remark[]
   /**
@@ -53,14 +60,11 @@ export const hasAccounts = (sim: Simulation): boolean =>
 
 export const openRequestsIn = (sim: Simulation): Backlog[] => (ends.get(sim) ?? []).flatMap((end) => end.backlog ?? [])
 
-/** Makes a function that counts the unfinished messages of all parts. */
-export function messagesIn(sim: Simulation): () => number {
-  const holders = (ends.get(sim) ?? []).filter((end) => end.messages !== undefined)
-  return () => holders.reduce((sum, end) => sum + end.messages!(), 0)
-}
+export const messageQueuesIn = (sim: Simulation): MessageQueue[] =>
+  (ends.get(sim) ?? []).flatMap((end) => end.messageQueue ?? [])
 
-export function endBackgroundWork(sim: Simulation): void {
-  for (const end of ends.get(sim) ?? []) end.endBackgroundWork?.()
+export function pauseBackgroundWork(sim: Simulation, isPaused: boolean): void {
+  for (const end of ends.get(sim) ?? []) end.pauseBackgroundWork?.(isPaused)
 }
 
 export function auditParts(sim: Simulation): void {

@@ -1,14 +1,14 @@
 /**
  * A terminating run whose load ends, as a log does. The run goes on until its backlog has drained, and the metrics
  * are read then, so that statistics of jobs cover the whole load. Rates and time averages keep the values that they
- * had at the horizon: divided by the longer time, they would depend on the slowest request.
+ * had at the horizon: divided by the longer time, they would depend on the slowest request. Only those of a batch,
+ * and of a run without a horizon, last until the last request or message has ended.
  */
 import { type Simulation, type StopReason, TimeWeighted } from '../../../engine/index.ts'
-import { hanging } from '../metrics/account.ts'
 import type { Cohort } from '../metrics/cohort.ts'
 import { declaredName } from '../metrics/levels.ts'
 import type { Remark } from '../metrics/remarks.ts'
-import { endBackgroundWork, messagesIn } from '../metrics/run-end.ts'
+import { messageQueuesIn, pauseBackgroundWork } from '../metrics/run-end.ts'
 import type { Window } from '../run-length/sufficient-window.ts'
 import { caught } from '../values/value-problem.ts'
 import type { Model } from './declaration.ts'
@@ -58,10 +58,12 @@ export function* runLoad(
   if (stopOfLoad !== 'horizon') return { stop: stopOfLoad }
   const remarks = measuresBacklog ? [] : lateRequests(model, cohorts)
   let given = tryToRead(read)
-  // Rates end with the last request that does end, however long the run waits for other work.
+  // Rates end with the last request that ends, however long the run waits for other work.
   const stop = yield* drain(sim, cohorts, advance, () => {
     if (measuresBacklog) given = tryToRead(read)
   })
+  const stuck = messageQueuesIn(sim).filter((queue) => queue.unfinished() > 0)
+  remarks.push(...stuck.map(({ name }): Remark => ({ kind: 'censored', subject: name, text: '' })))
   return { stop, window: { given, remarks } }
 }
 
@@ -81,12 +83,12 @@ function lateRequests({ run }: Model, cohorts: readonly Cohort[]): Remark[] {
 
 /** How often in each horizon a run is asked whether its backlog has drained. A late check would lower the rates of a batch. */
 const checksPerHorizon = 4096
-/** A backlog is left as it is once this many events have passed without a change in it. */
+/** Timers may go on for ever, so a backlog is left as it is once this many events have passed without a new low in it. */
 const idleEvents = 1e5
 
 /**
  * Goes on until the requests and messages have ended and all queues and servers are empty, or the rest of them hang.
- * @param onProgress called whenever fewer requests and messages are left than ever before
+ * @param onProgress called when some requests or messages have ended
  */
 function* drain(
   sim: Simulation,
@@ -95,31 +97,28 @@ function* drain(
   onProgress: () => void,
 ): Generator<void, StopReason, void> {
   const levels = sim.monitors.filter((one) => one instanceof TimeWeighted)
-  const totalOf = (ending: string): (() => number) => {
-    const chosen = levels.filter(({ name }) => name.endsWith(ending))
-    return () => chosen.reduce((sum, { level }) => sum + level, 0)
-  }
-  const waiting = totalOf('.queue')
-  const busy = totalOf('.busy')
-  const messages = messagesIn(sim)
-  const open = (): number => cohorts.reduce((sum, cohort) => sum + cohort.open, 0)
+  const ofServers = levels.filter(({ name }) => name.endsWith('.queue') || name.endsWith('.busy'))
+  const queues = messageQueuesIn(sim)
   // Besides requests, servers have health checks, and work whose caller has given up.
-  const jobs = (): number => waiting() + busy()
-  const requests = (): number => messages() + (cohorts.length > 0 ? open() : jobs())
-  let least = { requests: requests(), jobs: jobs(), time: sim.now, events: sim.executed }
-  const isOverdue = (cohort: Cohort): boolean =>
-    cohort.open === 0 ||
-    (cohort.mayHang && cohort.latency.count > 0 && sim.now - least.time > hanging.age * cohort.latency.max)
-  // A request in service may only be slow.
-  const isStuck = (): boolean => open() > 0 && cohorts.every(isOverdue) && busy() + messages() === 0
+  const jobs = (): number => ofServers.reduce((sum, { level }) => sum + level, 0)
+  const requests = (): number =>
+    queues.reduce((sum, queue) => sum + queue.unfinished(), 0) +
+    (cohorts.length > 0 ? cohorts.reduce((sum, { open }) => sum + open, 0) : jobs())
+  let left = { requests: requests(), jobs: jobs() }
+  let least = { ...left, events: sim.executed }
   let stop: StopReason = 'horizon'
-  while (stop === 'horizon' && requests() + jobs() > 0 && sim.executed - least.events < idleEvents && !isStuck()) {
-    if (requests() === 0) endBackgroundWork(sim)
+  while (stop === 'horizon' && left.requests + left.jobs > 0 && sim.executed - least.events < idleEvents) {
+    pauseBackgroundWork(sim, left.requests === 0)
     stop = yield* runUntil(sim.now * (1 + 1 / checksPerHorizon))
-    const left = { requests: Math.min(least.requests, requests()), jobs: Math.min(least.jobs, jobs()) }
-    if (left.requests < least.requests) onProgress()
-    if (left.requests < least.requests || left.jobs < least.jobs)
-      least = { ...left, time: sim.now, events: sim.executed }
+    const before = left
+    left = { requests: requests(), jobs: jobs() }
+    if (left.requests < before.requests) onProgress()
+    if (left.requests >= least.requests && left.jobs >= least.jobs) continue
+    least = {
+      requests: Math.min(least.requests, left.requests),
+      jobs: Math.min(least.jobs, left.jobs),
+      events: sim.executed,
+    }
   }
   return stop
 }

@@ -79,7 +79,7 @@ export class HealthCheck {
   private readonly phases: RandomStream
   private readonly calling: CallContext
   private asked = 0
-  private isLoadOver = false
+  private isPaused = false
 
   constructor(sim: Simulation, options: Options) {
     const { name, watches, tells } = options
@@ -98,7 +98,7 @@ export class HealthCheck {
     this.phases = sim.stream(`${name}.phases`)
     this.calling = { sim, late: failure(name, 'timed-out'), cancels: 'all', onLate: () => {} }
     this.seen = observe(sim, name)
-    onRunEnd(sim, { endBackgroundWork: () => (this.isLoadOver = true) })
+    onRunEnd(sim, { pauseBackgroundWork: (isPaused) => (this.isPaused = isPaused) })
     const begin = (service: Service): void => void sim.spawn(this.watch(service), { daemon: true })
     if (watches instanceof Copies) watches.forEach(begin)
     else begin(watches)
@@ -110,7 +110,7 @@ export class HealthCheck {
     yield* sim.delay(this.phases.uniform01() * p.every)
     while (this.isThere(service)) {
       const next = later(sim.now, p.every)
-      if (this.isRunning && !this.isLoadOver) {
+      if (this.isRunning && !this.isPaused) {
         const outcome = yield* this.ask(service)
         if (this.isRunning) this.judge(service, record, outcome)
       }

@@ -50,7 +50,7 @@ export const observe = observations(
     const untouched = (): Message[] => seen.members.flatMap((member) => [...member.untouched()])
     sim.inspected({ inspect: (report) => reportWaits(report, sim.now, seen.waits, untouched()) })
     onRunEnd(sim, {
-      messages: () => seen.members.reduce((sum, { inside }) => sum + inside, 0),
+      messageQueue: { name, unfinished: () => seen.members.reduce((sum, { inside }) => sum + inside, 0) },
       remarks: () => lateDeliveries(name, seen.deliveries),
     })
     return seen

@@ -1,6 +1,7 @@
 import type { Schedule } from '../../../../engine/index.ts'
 import { meanTime } from '../../values/durations.ts'
 import { largest, smallest } from '../../values/extremes.ts'
+import type { ArrivalPattern } from '../../parameters/arrivals/arrival-kinds.ts'
 import type { PartFault } from '../../parameters/faults/part-faults.ts'
 import { avoidedOutages, detectionTime, type Outage, struckBy } from './copies-down.ts'
 import { activeFaults } from '../parts/faults-of-system.ts'
@@ -40,7 +41,7 @@ export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
   const onWork = new Map<string, readonly Influence[]>()
   for (const [name, node] of graph) {
     const { pattern, clients } = node.flow
-    const ofArrivals = pattern === undefined ? [] : [ofPattern(pattern.rates, pattern.rate, pattern.isDrawn)]
+    const ofArrivals = pattern === undefined ? [] : [ofPattern(pattern)]
     if ((pattern ?? clients) !== undefined) onClients.set(name, [...ofArrivals, ...ofFaults('load', node, p)])
     const slowdowns = ofFaults('slow', node, p)
     if (slowdowns.length > 0) onWork.set(name, slowdowns)
@@ -97,7 +98,9 @@ function cycleEnd(all: readonly Influence[]): number {
   return periodic.length === 0 ? Infinity : begins + largest(periodic.map(({ period }) => period))
 }
 
-function ofPattern(rates: Schedule, mean: number, isDrawn = false): Influence {
+function ofPattern({ rates, rate: mean, isDrawn, end }: ArrivalPattern): Influence {
+  // All requests of a batch arrive at time 0, so it has no rate that a part could fail to keep up with.
+  if (end === 0) return { changes: [], period: Infinity, at: () => 0 }
   const { changes, period } = rates
   if (!isDrawn) return { changes: changes.map(([time]) => time), period, at: (time) => rates.at(time) / mean }
   const highest = largest(changes.map(([, rate]) => rate))
