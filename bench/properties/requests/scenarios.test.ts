@@ -159,6 +159,7 @@ describe('a log of a request each second for a minute', () => {
     return join(folder, `${name}.yaml`)
   }
   const calm = Array.from({ length: 60 }, (_, i): [number, number] => [i + 0.5, 0.5])
+  const batch = Array.from({ length: 20 }, () => [0, 0.1] as const)
 
   it('has the rates of that minute, and the latencies of all requests, if one takes ten minutes', async () => {
     const fix = { arrivalRate: 'trace(slow.csv time)', blocking: 'trace(slow.csv work)', cpu: 0 }
@@ -302,14 +303,42 @@ describe('a log of a request each second for a minute', () => {
       clients: { part: 'open-clients', rate: 'trace(once.csv time)', calls: 'web' },
       web: { part: 'station', servers: 20, work: 3 },
     }
-    const batch = Array.from({ length: 20 }, () => [0, 3] as const)
     const { runs } = await sweep(write('once', batch, { system }))
     expect(runs[0]!.remarks).toBeUndefined()
     expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(20 / 3, 2)
   })
 
+  it('ends with its last request if they all arrive at once, and other clients go on', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(beside.csv time)', calls: 'db' },
+      db: { part: 'station', work: 0.1 },
+      others: { part: 'closed-clients', number: 20, think: 0.1, calls: 'web' },
+      web: { part: 'station', servers: 100, work: 0.5, calls: 'jobs' },
+      jobs: { part: 'queue', calls: 'worker' },
+      worker: { part: 'station', work: 0.001 },
+    }
+    const { runs } = await sweep(write('beside', batch, { system, run: { replications: 2 } }))
+    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(10, 1)
+    // The others make at most 80 requests in those 2 s.
+    expect(runs[0]!.events).toBeLessThan(10 * (20 + 80))
+  })
+
+  it('does not measure the messages that are sent by endless redeliveries', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(endless.csv time)', calls: 'jobs' },
+      jobs: { part: 'queue', calls: 'worker' },
+      worker: { part: 'station', work: 0.1, calls: ['mail', 'db'] },
+      mail: { part: 'queue', calls: 'sender' },
+      sender: { part: 'station', work: 0.01 },
+      db: { part: 'station', work: 0 },
+    }
+    const faults = [{ kind: 'crash', parts: 'db', at: 1.55 }]
+    const { runs } = await sweep(write('endless', batch, { system, faults, run: { replications: 2 } }))
+    // The last message that ends is the mail of the fifteenth job.
+    expect(runs[0]!.responses['jobs.done']).toBeCloseTo(15 / 1.51, 2)
+  })
+
   describe('whose requests all arrive at once, at a server that stops for good after nine', () => {
-    const batch = Array.from({ length: 20 }, () => [0, 0.1] as const)
     const faults = [{ kind: 'pause', parts: 'db', at: 0.95 }]
     const db = { part: 'station', work: 0.1 }
     const timers = {

@@ -22,6 +22,8 @@ interface Ending {
   readonly at: number
   /** Whether rates and time averages cover the backlog too. */
   readonly measuresBacklog: boolean
+  /** Whether another load goes on, so that the servers may never be empty. */
+  readonly goesOn: boolean
 }
 
 /** Undefined if the load goes on, the run has a window of another length, or nothing tells when its backlog has drained. */
@@ -32,11 +34,12 @@ export function endingOf(
 ): Ending | undefined {
   const at = endOfLoad(scenario)
   if (at === undefined || at <= warmUp) return undefined
+  const { goesOn } = scenario
   // Timers may go on for ever, so a run without a horizon ends with its last request.
-  if (horizon === Infinity) return cohorts.length > 0 ? { at, measuresBacklog: true } : undefined
+  if (horizon === Infinity) return cohorts.length > 0 ? { at, goesOn, measuresBacklog: true } : undefined
   // All requests of a batch arrive at time 0, so it has no length over which to measure a rate.
   const isBatch = scenario.patterns.length > 0 && scenario.patterns.every(({ end }) => end === 0)
-  return at === horizon ? { at, measuresBacklog: isBatch } : undefined
+  return at === horizon ? { at, goesOn, measuresBacklog: isBatch } : undefined
 }
 
 /** What is noted at the end of the time that rates cover. */
@@ -50,7 +53,7 @@ export function* runLoad(
   model: Model,
   sim: Simulation,
   cohorts: readonly Cohort[],
-  { at, measuresBacklog }: Ending,
+  { at, measuresBacklog, goesOn }: Ending,
   { runUntil, read }: { readonly runUntil: RunUntil; readonly read: () => Given },
 ): Generator<void, { stop: StopReason; window?: EndOfWindow }, void> {
   const advance = cohorts.length > 0 ? (end: number) => untilStalled(sim, runUntil, end) : runUntil
@@ -59,7 +62,7 @@ export function* runLoad(
   const remarks = measuresBacklog ? [] : lateRequests(model, cohorts)
   let given = tryToRead(read)
   // Rates end with the last request that ends, however long the run waits for other work.
-  const stop = yield* drain(sim, cohorts, advance, () => {
+  const stop = yield* drain(sim, cohorts, goesOn, advance, () => {
     if (measuresBacklog) given = tryToRead(read)
   })
   const stuck = messageQueuesIn(sim).filter((queue) => queue.unfinished() > 0)
@@ -88,11 +91,13 @@ const idleEvents = 1e5
 
 /**
  * Goes on until the requests and messages have ended and all queues and servers are empty, or the rest of them hang.
+ * @param goesOn whether another load goes on: only requests and messages are then waited for
  * @param onProgress called when some requests or messages have ended
  */
 function* drain(
   sim: Simulation,
   cohorts: readonly Cohort[],
+  goesOn: boolean,
   runUntil: RunUntil,
   onProgress: () => void,
 ): Generator<void, StopReason, void> {
@@ -107,12 +112,14 @@ function* drain(
   let left = { requests: requests(), jobs: jobs() }
   let least = { ...left, events: sim.executed }
   let stop: StopReason = 'horizon'
-  while (stop === 'horizon' && left.requests + left.jobs > 0 && sim.executed - least.events < idleEvents) {
+  const hasDrained = (): boolean => left.requests === 0 && (goesOn || left.jobs === 0)
+  while (stop === 'horizon' && !hasDrained() && sim.executed - least.events < idleEvents) {
     pauseBackgroundWork(sim, left.requests === 0)
     stop = yield* runUntil(sim.now * (1 + 1 / checksPerHorizon))
     const before = left
     left = { requests: requests(), jobs: jobs() }
-    if (left.requests < before.requests) onProgress()
+    // Messages may come and go for ever, so only a new low counts. After 0, those of abandoned work may still follow.
+    if (left.requests < (least.requests > 0 ? least.requests : before.requests)) onProgress()
     if (left.requests >= least.requests && left.jobs >= least.jobs) continue
     least = {
       requests: Math.min(least.requests, left.requests),

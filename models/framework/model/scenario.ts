@@ -21,6 +21,8 @@ export interface Scenario {
   readonly loads: readonly Episode[]
   readonly faults: readonly Episode[]
   readonly patterns: readonly ArrivalPattern[]
+  /** Whether some source of requests never stops. */
+  readonly goesOn: boolean
 }
 
 export function scenarioOf(model: Model, p: Values): Scenario {
@@ -43,6 +45,7 @@ export function scenarioOf(model: Model, p: Values): Scenario {
     loads: ofLoads.length > 0 ? ofLoads : cyclesOfTraces(model, p),
     faults: faults.filter(({ from }) => from < end),
     patterns: loads.filter(isPattern),
+    goesOn: end === Infinity,
   }
 }
 
