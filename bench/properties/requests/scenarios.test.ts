@@ -308,19 +308,47 @@ describe('a log of a request each second for a minute', () => {
     expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(20 / 3, 2)
   })
 
-  it('ends with its last request if they all arrive at once, and other clients go on', async () => {
+  it.each([
+    { part: 'closed-clients', number: 20, think: 0.1 },
+    { part: 'open-clients', rate: 20 },
+  ])('ends with its last request if they all arrive at once, and $part go on', async (others) => {
+    const name = `beside-${others.part}`
     const system = {
-      clients: { part: 'open-clients', rate: 'trace(beside.csv time)', calls: 'db' },
+      clients: { part: 'open-clients', rate: `trace(${name}.csv time)`, calls: 'db' },
       db: { part: 'station', work: 0.1 },
-      others: { part: 'closed-clients', number: 20, think: 0.1, calls: 'web' },
+      others: { ...others, calls: 'web' },
       web: { part: 'station', servers: 100, work: 0.5, calls: 'jobs' },
-      jobs: { part: 'queue', calls: 'worker' },
-      worker: { part: 'station', work: 0.001 },
+      jobs: { part: 'queue', consumers: 200, calls: 'worker' },
+      worker: { part: 'station', servers: 200, work: 1 },
     }
-    const { runs } = await sweep(write('beside', batch, { system, run: { replications: 2 } }))
+    const { runs } = await sweep(write(name, batch, { system, run: { replications: 2 } }))
     expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(10, 1)
-    // The others make at most 80 requests in those 2 s.
+    // The others make fewer than 80 requests in those 2 s.
     expect(runs[0]!.events).toBeLessThan(10 * (20 + 80))
+  })
+
+  it('waits for abandoned work beside agents that stop by themselves', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(agents.csv time)', calls: 'caller' },
+      caller: { part: 'retry', timeout: 0.5, attempts: 1, calls: 'db' },
+      db: { part: 'station', work: 1 },
+      bots: { part: 'agents', agents: 1, tasks: 1, turns: 1, calls: 'llm' },
+      llm: { part: 'station', work: 0.01 },
+    }
+    const { runs } = await sweep(write('agents', batch, { system, run: { replications: 2 } }))
+    expect(runs[0]!.responses['db.meanTime']).toBeCloseTo(10.5, 9)
+  })
+
+  it('has the rates until its last message has ended if each request sends ten, and half of them hang', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(fan.csv time)', calls: 'web' },
+      web: { part: 'station', servers: 20, work: 1.5, calls: { to: 'jobs', times: 10 } },
+      jobs: { part: 'queue', calls: 'worker' },
+      worker: { part: 'station', work: 0.1 },
+    }
+    const faults = [{ kind: 'pause', parts: 'worker', at: 11.55 }]
+    const { runs } = await sweep(write('fan', batch, { system, faults, run: { replications: 2 } }))
+    expect(runs[0]!.responses['jobs.done']).toBeCloseTo(100 / 11.5, 2)
   })
 
   it('does not measure the messages that are sent by endless redeliveries', async () => {

@@ -38,7 +38,8 @@ export function endingOf(
   // Timers may go on for ever, so a run without a horizon ends with its last request.
   if (horizon === Infinity) return cohorts.length > 0 ? { at, goesOn, measuresBacklog: true } : undefined
   // All requests of a batch arrive at time 0, so it has no length over which to measure a rate.
-  const isBatch = scenario.patterns.length > 0 && scenario.patterns.every(({ end }) => end === 0)
+  const unsteady = scenario.patterns.filter(({ end, rates }) => end < Infinity || rates.changes.length > 1)
+  const isBatch = unsteady.length > 0 && unsteady.every(({ end }) => end === 0)
   return at === horizon ? { at, goesOn, measuresBacklog: isBatch } : undefined
 }
 
@@ -59,15 +60,16 @@ export function* runLoad(
   const advance = cohorts.length > 0 ? (end: number) => untilStalled(sim, runUntil, end) : runUntil
   const stopOfLoad = yield* advance(at)
   if (stopOfLoad !== 'horizon') return { stop: stopOfLoad }
-  const remarks = measuresBacklog ? [] : lateRequests(model, cohorts)
+  const ofLate = measuresBacklog ? [] : lateRequests(model, cohorts)
   let given = tryToRead(read)
   // Rates end with the last request that ends, however long the run waits for other work.
-  const stop = yield* drain(sim, cohorts, goesOn, advance, () => {
+  const stop = yield* drain(sim, backlogOf(sim, cohorts, goesOn), advance, () => {
     if (measuresBacklog) given = tryToRead(read)
   })
-  const stuck = messageQueuesIn(sim).filter((queue) => queue.unfinished() > 0)
-  remarks.push(...stuck.map(({ name }): Remark => ({ kind: 'censored', subject: name, text: '' })))
-  return { stop, window: { given, remarks } }
+  const ofStuck = messageQueuesIn(sim)
+    .filter((queue) => !goesOn && queue.unfinished() > 0)
+    .map(({ name }): Remark => ({ kind: 'censored', subject: name, text: '' }))
+  return { stop, window: { given, remarks: [...ofLate, ...ofStuck] } }
 }
 
 /** The responses of a model that gives them only at the end of a run are empty. */
@@ -89,43 +91,58 @@ const checksPerHorizon = 4096
 /** Timers may go on for ever, so a backlog is left as it is once this many events have passed without a new low in it. */
 const idleEvents = 1e5
 
+/** What is left to do. A request may leave many messages behind, and either of them many jobs. */
+interface Backlog {
+  readonly requests: number
+  readonly messages: number
+  /** At servers, with health checks and the work of callers who have given up. */
+  readonly jobs: number
+}
+
+const hasLessLoad = (a: Backlog, b: Backlog): boolean => (a.requests - b.requests || a.messages - b.messages) < 0
+const isLower = (a: Backlog, b: Backlog): boolean => hasLessLoad(a, b) || (!hasLessLoad(b, a) && a.jobs < b.jobs)
+const hasLoad = ({ requests, messages }: Backlog): boolean => requests + messages > 0
+
+/** Makes a function that counts the backlog. Where no account counts the requests, the jobs stand for them. */
+function backlogOf(sim: Simulation, cohorts: readonly Cohort[], goesOn: boolean): () => Backlog {
+  const levels = sim.monitors.filter((one) => one instanceof TimeWeighted)
+  const totalOf = (ending: string): (() => number) => {
+    const chosen = levels.filter(({ name }) => name.endsWith(ending))
+    return () => chosen.reduce((sum, { level }) => sum + level, 0)
+  }
+  const waiting = totalOf('.queue')
+  const busy = totalOf('.busy')
+  const queues = messageQueuesIn(sim)
+  return () => {
+    const jobs = waiting() + busy()
+    const requests = cohorts.length > 0 ? cohorts.reduce((sum, { open }) => sum + open, 0) : jobs
+    // Another load always has something in service, so only what waits is a backlog.
+    if (goesOn) return { requests, messages: waiting(), jobs: 0 }
+    return { requests, messages: queues.reduce((sum, queue) => sum + queue.unfinished(), 0), jobs }
+  }
+}
+
 /**
- * Goes on until the requests and messages have ended and all queues and servers are empty, or the rest of them hang.
- * @param goesOn whether another load goes on: only requests and messages are then waited for
+ * Goes on until the backlog is empty, or the rest of it hangs.
  * @param onProgress called when some requests or messages have ended
  */
 function* drain(
   sim: Simulation,
-  cohorts: readonly Cohort[],
-  goesOn: boolean,
+  backlog: () => Backlog,
   runUntil: RunUntil,
   onProgress: () => void,
 ): Generator<void, StopReason, void> {
-  const levels = sim.monitors.filter((one) => one instanceof TimeWeighted)
-  const ofServers = levels.filter(({ name }) => name.endsWith('.queue') || name.endsWith('.busy'))
-  const queues = messageQueuesIn(sim)
-  // Besides requests, servers have health checks, and work whose caller has given up.
-  const jobs = (): number => ofServers.reduce((sum, { level }) => sum + level, 0)
-  const requests = (): number =>
-    queues.reduce((sum, queue) => sum + queue.unfinished(), 0) +
-    (cohorts.length > 0 ? cohorts.reduce((sum, { open }) => sum + open, 0) : jobs())
-  let left = { requests: requests(), jobs: jobs() }
-  let least = { ...left, events: sim.executed }
+  let left = backlog()
+  let least = { backlog: left, events: sim.executed }
   let stop: StopReason = 'horizon'
-  const hasDrained = (): boolean => left.requests === 0 && (goesOn || left.jobs === 0)
-  while (stop === 'horizon' && !hasDrained() && sim.executed - least.events < idleEvents) {
-    pauseBackgroundWork(sim, left.requests === 0)
-    stop = yield* runUntil(sim.now * (1 + 1 / checksPerHorizon))
-    const before = left
-    left = { requests: requests(), jobs: jobs() }
+  while (stop === 'horizon' && (hasLoad(left) || left.jobs > 0) && sim.executed - least.events < idleEvents) {
+    pauseBackgroundWork(sim, !hasLoad(left))
     // Messages may come and go for ever, so only a new low counts. After 0, those of abandoned work may still follow.
-    if (left.requests < (least.requests > 0 ? least.requests : before.requests)) onProgress()
-    if (left.requests >= least.requests && left.jobs >= least.jobs) continue
-    least = {
-      requests: Math.min(least.requests, left.requests),
-      jobs: Math.min(least.jobs, left.jobs),
-      events: sim.executed,
-    }
+    const toBeat = hasLoad(least.backlog) ? least.backlog : left
+    stop = yield* runUntil(sim.now * (1 + 1 / checksPerHorizon))
+    left = backlog()
+    if (hasLessLoad(left, toBeat)) onProgress()
+    if (isLower(left, least.backlog)) least = { backlog: left, events: sim.executed }
   }
   return stop
 }

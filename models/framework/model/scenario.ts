@@ -27,7 +27,8 @@ export interface Scenario {
 
 export function scenarioOf(model: Model, p: Values): Scenario {
   const { laws = {} } = model
-  const { loads = loadsIn(p).map(([, load]) => load), faults: ofParts, sources } = laws.script?.(p) ?? {}
+  const script = laws.script?.(p)
+  const { loads = loadsIn(p).map(([, load]) => load), faults: ofParts, sources = loads.length } = script ?? {}
   const listed: readonly unknown[] = Array.isArray(p['faults']) ? p['faults'] : []
   const intensity = Array.isArray(p['faults']) ? Number(p['intensity'] ?? 1) : 1
   const ofHosts = [p['network.faults'] ?? [], ofParts === undefined ? listed : []].flat().filter(isFault)
@@ -40,12 +41,12 @@ export function scenarioOf(model: Model, p: Values): Scenario {
   const ofLoads = loads.flatMap((load) => episodesOfLoad(load, faults))
   const stops = ofLoads.flatMap((one) => (one.stops ? one.to : []))
   // To wait for a fault that comes after the last arrival would only lower the rates.
-  const end = stops.length >= Math.max(1, sources ?? loads.length) ? largest(stops) : Infinity
+  const end = stops.length >= Math.max(1, sources) ? largest(stops) : Infinity
   return {
     loads: ofLoads.length > 0 ? ofLoads : cyclesOfTraces(model, p),
     faults: faults.filter(({ from }) => from < end),
     patterns: loads.filter(isPattern),
-    goesOn: end === Infinity,
+    goesOn: stops.length + (script?.finiteSources ?? 0) < sources,
   }
 }
 

@@ -28,6 +28,8 @@ export interface Script {
   readonly faults: readonly Episode[]
   /** The number of parts at which jobs start. */
   readonly sources: number
+  /** The number of those that stop after a fixed amount of work. */
+  readonly finiteSources: number
   /** Whether a part adapts from its initial state, as a cache or an autoscaler does. */
   readonly warmsUp: boolean
   /** The highest offered load of a part at the mean arrival rates; 0 if it is unknown. */

@@ -52,7 +52,7 @@ import { perCallerMistake, perCallerProblem } from './parts/per-caller.ts'
 import { networkMistake, networkUseOf, placementProblem, Placements } from './parts/placement.ts'
 import { openChannels } from './parts/grpc-channels.ts'
 import { spreadProblem, zoneParameters } from './parts/zones.ts'
-import { endsByItself, instancesOf, sourcesOf, stopWhenDone, wire } from './wiring.ts'
+import { countSources, endsByItself, instancesOf, stopWhenDone, wire } from './wiring.ts'
 import { fieldOfPart, fieldsProblem, partsAt } from './parts/part-fields.ts'
 
 /** The keys in a part's description that give its kind and placement, and are not parameters of the kind. */
@@ -116,7 +116,7 @@ export function modelOfSystem(described: System, kinds: ReadonlyMap<string, Part
       ends,
       // The user's code may have timers of its own.
       scripted: (p, warmUp) => hasScript(parts, p, warmUp) || (hasCode(system) ? undefined : false),
-      script: oncePerPoint((p: Values) => ({ ...scriptOf(flowGraph(parts, p), p), sources: sourcesOf(parts).length })),
+      script: oncePerPoint((p: Values) => ({ ...scriptOf(flowGraph(parts, p), p), ...countSources(parts, p) })),
       slow: oncePerPoint((p: Values) => (ends(p) ? [] : slowTimes(parts, p))),
       jobTimes: oncePerPoint((p: Values) => (ends(p) ? [] : jobTimes(flowGraph(parts, p), p))),
       independent: oncePerPoint((p: Values) => !hasCode(system) && jobsFailAlone(parts, p)),

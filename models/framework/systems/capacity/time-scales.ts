@@ -245,7 +245,7 @@ export function steadyRate(graph: FlowGraph, p: Values): number | undefined {
 }
 
 /** The loads of a system at the pace of their parts, and its faults. */
-export function scriptOf(graph: FlowGraph, p: Values): Omit<Script, 'sources'> {
+export function scriptOf(graph: FlowGraph, p: Values): Omit<Script, 'sources' | 'finiteSources'> {
   const { faults, intensity } = activeFaults(p)
   const patterns = [...graph.values()].flatMap(({ flow }) => flow.pattern ?? [])
   const others = loadsIn(p).filter(([name]) => graph.get(name.split('.')[0]!)?.flow.pattern === undefined)
