@@ -322,7 +322,8 @@ describe('a log of a request each second for a minute', () => {
       worker: { part: 'station', servers: 200, work: 1 },
     }
     const { runs } = await sweep(write(name, batch, { system, run: { replications: 2 } }))
-    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(10, 1)
+    expect(runs[0]!.responses['clients.meanLatency']).toBeCloseTo(1.05, 9)
+    expect(runs[0]!.responses['db.utilisation']).toBeCloseTo(1, 9)
     // The others make fewer than 80 requests in those 2 s.
     expect(runs[0]!.events).toBeLessThan(10 * (20 + 80))
   })

@@ -38,9 +38,8 @@ export function endingOf(
   // Timers may go on for ever, so a run without a horizon ends with its last request.
   if (horizon === Infinity) return cohorts.length > 0 ? { at, goesOn, measuresBacklog: true } : undefined
   // All requests of a batch arrive at time 0, so it has no length over which to measure a rate.
-  const unsteady = scenario.patterns.filter(({ end, rates }) => end < Infinity || rates.changes.length > 1)
-  const isBatch = unsteady.length > 0 && unsteady.every(({ end }) => end === 0)
-  return at === horizon ? { at, goesOn, measuresBacklog: isBatch } : undefined
+  const isBatch = scenario.patterns.length > 0 && scenario.patterns.every(({ end }) => end === 0)
+  return at === horizon ? { at, goesOn, measuresBacklog: isBatch && !goesOn } : undefined
 }
 
 /** What is noted at the end of the time that rates cover. */
@@ -66,9 +65,8 @@ export function* runLoad(
   const stop = yield* drain(sim, backlogOf(sim, cohorts, goesOn), advance, () => {
     if (measuresBacklog) given = tryToRead(read)
   })
-  const ofStuck = messageQueuesIn(sim)
-    .filter((queue) => !goesOn && queue.unfinished() > 0)
-    .map(({ name }): Remark => ({ kind: 'censored', subject: name, text: '' }))
+  const stuck = goesOn ? [] : messageQueuesIn(sim).filter((queue) => queue.unfinished() > 0)
+  const ofStuck = stuck.map(({ name }): Remark => ({ kind: 'censored', subject: name, text: '' }))
   return { stop, window: { given, remarks: [...ofLate, ...ofStuck] } }
 }
 
@@ -116,7 +114,7 @@ function backlogOf(sim: Simulation, cohorts: readonly Cohort[], goesOn: boolean)
   return () => {
     const jobs = waiting() + busy()
     const requests = cohorts.length > 0 ? cohorts.reduce((sum, { open }) => sum + open, 0) : jobs
-    // Another load always has something in service, so only what waits is a backlog.
+    // Another load may always have something in service, so the jobs that wait stand for the messages.
     if (goesOn) return { requests, messages: waiting(), jobs: 0 }
     return { requests, messages: queues.reduce((sum, queue) => sum + queue.unfinished(), 0), jobs }
   }
