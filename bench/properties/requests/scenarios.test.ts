@@ -310,22 +310,23 @@ describe('a log of a request each second for a minute', () => {
 
   it.each([
     { part: 'closed-clients', number: 20, think: 0.1 },
-    { part: 'open-clients', rate: 20 },
+    { part: 'open-clients', rate: 200 },
   ])('ends with its last request if they all arrive at once, and $part go on', async (others) => {
     const name = `beside-${others.part}`
     const system = {
       clients: { part: 'open-clients', rate: `trace(${name}.csv time)`, calls: 'db' },
-      db: { part: 'station', work: 0.1 },
+      db: { part: 'station', work: 0.3 },
       others: { ...others, calls: 'web' },
-      web: { part: 'station', servers: 100, work: 0.5, calls: 'jobs' },
-      jobs: { part: 'queue', consumers: 200, calls: 'worker' },
-      worker: { part: 'station', servers: 200, work: 1 },
+      web: { part: 'station', servers: 100, work: 0.01, calls: 'jobs' },
+      jobs: { part: 'queue', consumers: 500, calls: 'worker' },
+      worker: { part: 'station', servers: 500, work: 1 },
     }
     const { runs } = await sweep(write(name, batch, { system, run: { replications: 2 } }))
-    expect(runs[0]!.responses['clients.meanLatency']).toBeCloseTo(1.05, 9)
-    expect(runs[0]!.responses['db.utilisation']).toBeCloseTo(1, 9)
-    // The others make fewer than 80 requests in those 2 s.
-    expect(runs[0]!.events).toBeLessThan(10 * (20 + 80))
+    expect(runs[0]!.responses['clients.meanLatency']).toBeCloseTo(10.5 * 0.3, 9)
+    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(3, 9)
+    expect(runs[0]!.remarks).toContainEqual(expect.objectContaining({ kind: 'misleading', subject: 'throughput' }))
+    // The others make about 1200 requests in those 6 s, with a few events each.
+    expect(runs[0]!.events).toBeLessThan(10 * 1200)
   })
 
   it('waits for abandoned work beside agents that stop by themselves', async () => {

@@ -1,8 +1,8 @@
 /**
  * A terminating run whose load ends, as a log does. The run goes on until its backlog has drained, and the metrics
  * are read then, so that statistics of jobs cover the whole load. Rates and time averages keep the values that they
- * had at the horizon: divided by the longer time, they would depend on the slowest request. Only those of a batch,
- * and of a run without a horizon, last until the last request or message has ended.
+ * had at the horizon: divided by the longer time, they would depend on the slowest request. Only those of a batch
+ * that is the only load, and of a run without a horizon, last until the last request or message has ended.
  */
 import { type Simulation, type StopReason, TimeWeighted } from '../../../engine/index.ts'
 import type { Cohort } from '../metrics/cohort.ts'
@@ -37,7 +37,8 @@ export function endingOf(
   const { goesOn } = scenario
   // Timers may go on for ever, so a run without a horizon ends with its last request.
   if (horizon === Infinity) return cohorts.length > 0 ? { at, goesOn, measuresBacklog: true } : undefined
-  // All requests of a batch arrive at time 0, so it has no length over which to measure a rate.
+  // All requests of a batch arrive at time 0, so it has no length over which to measure a rate. Beside another load,
+  // the time until the last request has ended would depend on that load.
   const isBatch = scenario.patterns.length > 0 && scenario.patterns.every(({ end }) => end === 0)
   return at === horizon ? { at, goesOn, measuresBacklog: isBatch && !goesOn } : undefined
 }
@@ -59,7 +60,7 @@ export function* runLoad(
   const advance = cohorts.length > 0 ? (end: number) => untilStalled(sim, runUntil, end) : runUntil
   const stopOfLoad = yield* advance(at)
   if (stopOfLoad !== 'horizon') return { stop: stopOfLoad }
-  const ofLate = measuresBacklog ? [] : lateRequests(model, cohorts)
+  const ofLate = measuresBacklog ? [] : lateRequests(model, cohorts, goesOn)
   let given = tryToRead(read)
   // Rates end with the last request that ends, however long the run waits for other work.
   const stop = yield* drain(sim, backlogOf(sim, cohorts, goesOn), advance, () => {
@@ -76,10 +77,12 @@ function tryToRead(read: () => Given): Given {
   return given instanceof Error ? {} : given
 }
 
-function lateRequests({ run }: Model, cohorts: readonly Cohort[]): Remark[] {
-  const isMostlyOpen = cohorts.reduce((sum, { open, latency, failed }) => sum + open - latency.count - failed, 0) > 0
-  const text =
-    'Most requests end after the last arrival, and rates cover only the time until then. To measure until the last request has ended, set the horizon to Infinity.'
+function lateRequests({ run }: Model, cohorts: readonly Cohort[], goesOn: boolean): Remark[] {
+  const excess = cohorts.map(({ open, latency, failed }) => open - latency.count - failed)
+  // The requests of another load must not outweigh those of the log.
+  const isMostlyOpen = goesOn ? excess.some((one) => one > 0) : excess.reduce((sum, one) => sum + one, 0) > 0
+  const advice = goesOn ? '' : ' To measure until the last request has ended, set the horizon to Infinity.'
+  const text = `Most requests end after the last arrival, and rates cover only the time until then.${advice}`
   // A model that ends by itself takes no such horizon.
   return isMostlyOpen && run.horizon < Infinity ? [{ kind: 'misleading', subject: 'throughput', text }] : []
 }

@@ -40,7 +40,7 @@ export function scenarioOf(model: Model, p: Values): Scenario {
   ]
   const ofLoads = loads.flatMap((load) => episodesOfLoad(load, faults))
   const stops = ofLoads.flatMap((one) => (one.stops ? one.to : []))
-  // To wait for a fault that comes after the last arrival would only lower the rates. Finite sources may outlast the others.
+  // To wait for a fault that comes after the last arrival would only lower the rates. Finite sources stop at an unknown time.
   const end = stops.length >= Math.max(1, sources) ? largest(stops) : Infinity
   return {
     loads: ofLoads.length > 0 ? ofLoads : cyclesOfTraces(model, p),
