@@ -306,7 +306,7 @@ describe('what a run does not reach', () => {
 claims: [{ claim: Two nines., expect: clients.success >= 99% }]
 `
   const until = ['--until', 'clients.success >= 99%', '--at-most', '20']
-  const surge = `${system('5/s', '50ms')}faults: [{ kind: load, part: clients, by: 10, at: 1h, for: 10min }]`
+  const surge = `${system('0.5/s', '500ms')}faults: [{ kind: load, part: clients, by: 10, at: 1h, for: 10min }]`
 
   it.each([
     ['surge', surge],
