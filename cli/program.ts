@@ -7,7 +7,8 @@
  * and analysis/.
  * @module
  */
-import { Help } from 'commander'
+import { type Command as PlainCommand, Help } from 'commander'
+import { askForConsent } from '../analysis/pack/consent.ts'
 import type { FileListener } from '../models/framework/parameters/data/input-texts.ts'
 import { Command } from './options/command.ts'
 import { packageVersion } from '../models/framework/package-root.ts'
@@ -104,6 +105,8 @@ export function makeProgram(): Command {
       'Discrete-event simulation of distributed systems: validated models, reproducible sweeps, CSV and charts.',
     )
     .version(packageVersion())
+    .option('--trust', 'with any command: run the code of a received pack without asking')
+    .hook('preAction', setUpConsent)
     .showHelpAfterError('(add --help for usage and examples)')
     .configureHelp({
       styleDescriptionText: (text) => text.replace(' (default: [])', ''),
@@ -145,6 +148,15 @@ export function makeProgram(): Command {
       await program.parseAsync(isKnown ? [...words, '--help'] : words.slice(0, 1), { from: 'user' })
     })
   return withFileWarnings(program).hook('postAction', keepSchemaFresh)
+}
+
+/** No command knows whether it will load the code of a pack: the loaders ask. */
+function setUpConsent(program: PlainCommand): void {
+  askForConsent(async (notice) => {
+    if (program.opts<{ trust?: true }>().trust) return true
+    const { askAtTerminal } = await import('./terminal/question.ts')
+    return /^\s*y(es)?\s*$/i.test((await askAtTerminal(`${notice}\nRun it? [y/N] `)) ?? '')
+  })
 }
 
 function withOtherName(error: string): string {

@@ -11,7 +11,7 @@ import { join, relative, sep } from 'node:path'
 import { strFromU8, strToU8 } from 'fflate'
 import { outdatedFiles } from '../outdated-files.ts'
 import { readSomeRecords, readSummary } from '../csv/files/read-tables.ts'
-import { commandLine, settingWords } from '../command-line.ts'
+import { commandLine, type Settings, settingWords } from '../command-line.ts'
 import { measuredFile } from '../csv/measured.ts'
 import { AnalysisError, fileError } from '../errors.ts'
 import { toJson } from '../json.ts'
@@ -50,6 +50,10 @@ export interface PackedStudy {
   readonly minutes: number
   /** What its paper calls it; absent in the pack of one study. */
   readonly name?: string
+  /** What stands for the input files of its runs that the pack leaves out. */
+  readonly withheld?: readonly string[]
+  /** The settings for its commands; default: those of its manifest. */
+  readonly set?: Settings | undefined
 }
 
 /** What goes into a pack besides the results. */
@@ -66,8 +70,8 @@ export interface PackInput {
   readonly extra: Files
   /** Further rows for the README's table of contents, which describe those files. */
   readonly contents: Contents
-  /** The environment variables that the runs need, and that it leaves out. */
-  readonly credentials?: readonly string[]
+  /** What the reader has to provide, if the runs need something that the pack leaves out. */
+  readonly needs?: string | undefined
 }
 
 /** Where a pack has the results of a study. */
@@ -78,7 +82,7 @@ export const placeOf = ({ name }: Pick<PackedStudy, 'name'>, top = 'results'): s
  * A zip with all that a reader needs to check the results of a study or a paper: equal content gives equal bytes.
  * @throws AnalysisError when the results are broken or incomplete.
  */
-export function makePack({ studies, paper, program, extra, contents, credentials = [] }: PackInput): Uint8Array {
+export function makePack({ studies, paper, program, extra, contents, needs }: PackInput): Uint8Array {
   const parts = studies.map((study) => studyPart(study, extra))
   const all = paper === undefined ? parts : [paperPart(paper, parts), ...parts]
   const files = new Map([...extra, ...all.flatMap((part) => [...part.files])])
@@ -95,7 +99,7 @@ export function makePack({ studies, paper, program, extra, contents, credentials
   ]
   files.set(
     'README.md',
-    strToU8(packReadme({ title, manifests, figures, minutes, program, credentials, contents: described })),
+    strToU8(packReadme({ title, manifests, figures, minutes, program, needs, contents: described })),
   )
   const listed = manifests.map(({ study, version, node, code, design: { runs } }) => ({
     study: study.name,
@@ -133,7 +137,7 @@ function ownIn(results: string): (path: string) => boolean {
 }
 
 function studyPart(packed: PackedStudy, extra: Files): StudyPart {
-  const { results, study, minutes } = packed
+  const { results, study, minutes, withheld = [] } = packed
   const place = placeOf(packed)
   const manifest = readManifest(results)
   // Read for their checks: a pack of broken results helps nobody.
@@ -143,17 +147,17 @@ function studyPart(packed: PackedStudy, extra: Files): StudyPart {
   const more = optional.filter(([name]) => isOwn(name))
   const outdated = outdatedFiles(results)
   const charts = pathsBelow(results, 'charts').filter((path) => isOwn(path) && !outdated.includes(path))
-  const inputs = inputsOf(results, '')
+  const inputs = inputsOf(results, '', withheld)
   const ofVariants = (manifest.study.variants ?? []).flatMap(({ folder }) => [
     ...required.map((name) => `${folder}/${name}`),
-    ...inputsOf(results, `${folder}/`),
+    ...inputsOf(results, `${folder}/`, withheld),
   ])
   const files = filesOf(
     results,
     [...required, ...more.map(([name]) => name), ...charts, ...inputs, ...ofVariants],
     place,
   )
-  const settings = settingWords(manifest.study.set)
+  const settings = settingWords(packed.set ?? manifest.study.set)
   const runWith = settings.length === 0 ? '' : `; run with \`${commandLine(settings)}\``
   const allocation = `${place}/allocation.json`
   const options = [...settings, ...(files.has(allocation) || extra.has(allocation) ? ['--allocation', allocation] : [])]
@@ -226,12 +230,13 @@ export function packName(study: string): string {
  * @param folder empty, or that of a variant with a slash
  * @throws AnalysisError when one is missing
  */
-function inputsOf(results: string, folder: string): string[] {
+function inputsOf(results: string, folder: string, withheld: readonly string[]): string[] {
   const { study, design } = readManifest(join(results, folder))
   if (study.variants !== undefined) return []
   const values = JSON.stringify([study.factors, design]) + strFromU8(bytesOf(join(results, folder, 'runs.csv')))
   const program = `${folder}inputs/${study.model.replace('/', '.')}.model.mjs@`
   const hashes = new Set(values.match(/@[0-9a-f]{16}(?<!\$\w+@\w+)/g))
+  for (const value of withheld) hashes.delete(value.slice(-17))
   const paths = pathsBelow(results, `${folder}inputs`).filter(
     (path) => path.startsWith(program) || hashes.has(path.slice(-17)),
   )

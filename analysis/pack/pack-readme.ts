@@ -24,8 +24,8 @@ export interface ReadmeInput {
   readonly minutes: number
   /** Path of the package of Meanwhile in the pack. */
   readonly program: string
-  /** The environment variables that the runs need, and that the pack leaves out. */
-  readonly credentials: readonly string[]
+  /** What the reader has to provide, if the runs need something that the pack leaves out. */
+  readonly needs: string | undefined
   readonly contents: Contents
 }
 
@@ -36,16 +36,13 @@ export function minutesText(minutes: number): string {
 
 /** The README of a pack: what is in it, and which command makes which figure in how many minutes. */
 export function packReadme(input: ReadmeInput): string {
-  const { title, manifests, figures, minutes, program, credentials, contents } = input
+  const { title, manifests, figures, minutes, program, needs, contents } = input
   const [{ version }] = manifests as [Manifest]
   const time = minutesText(minutes)
   const ofCode = manifests.some(({ study }) => study.parts?.some(({ kind }) => kind === 'code'))
     ? '\nThe system runs code. `reproduce` uses its bundle in `inputs/` of its results; this command bundles it again, so first install the\npackages that it imports (`npm ci`, if the pack has a `package-lock.json`).'
     : ''
-  const ofCredentials =
-    credentials.length === 0
-      ? ''
-      : `\nThe pack has no credentials, so first set these environment variables: ${credentials.join(', ')}.`
+  const ofNeeds = needs === undefined ? '' : `\nThe author has not shared everything. The runs also need ${needs}.`
   const rows = figures.map(
     (figure) =>
       `| ${cell(figure.title)} | ${figure.files.map((file) => `\`${file}\``).join('<br>')} | \`${figure.command}\` | ${minutesText(figure.minutes)} |`,
@@ -74,7 +71,7 @@ meanwhile reproduce . --sample 5%
 repeats a sample of the runs, checks that events and numbers are identical to the last digit, redraws every figure
 and prints a table of verdicts. \`--sample 100%\` repeats all runs (${time} min on one core).
 \`sha256sum -c SHA256SUMS\` checks the files themselves; additional files are ignored.
-If the runs need code of the author, \`reproduce\` asks before it runs any; in a script, add \`--trust\`.${ofCredentials}
+If the runs need code of the author, each command asks before it runs any; in a script, add \`--trust\`.${ofNeeds}
 
 ## Figures
 

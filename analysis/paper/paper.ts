@@ -22,7 +22,7 @@ import { AnalysisError } from '../errors.ts'
 import { toJson } from '../json.ts'
 import { pathsOfChart, type Results, resultsOf } from '../manifest.ts'
 import { holdsResults } from '../own-files.ts'
-import { packOfResults } from '../pack/consent.ts'
+import { packOf } from '../pack/consent.ts'
 import { paperFile, paperTexts } from '../pack/layout.ts'
 import type { StudyDescription } from '../record.ts'
 import { checkFolder, claimFolder } from '../write-guard.ts'
@@ -67,7 +67,7 @@ export function readPaper(folder: string): Paper {
   const { data } = stored.safeParse(jsonIn(path))
   // Outside its pack, the code of a study would run without consent.
   const isBeside = (one: { folder: string }): boolean =>
-    packOfResults(folder) === undefined || packOfResults(join(folder, one.folder)) === packOfResults(folder)
+    packOf(folder) === undefined || packOf(join(folder, one.folder)) === packOf(folder)
   if (!data?.studies.every(isBeside))
     throw new AnalysisError(`${path} does not have the format ${paperSchema}. Delete it, and sweep the paper again.`)
   const studies = data.studies.map((one) => ({ name: one.name, ...resultsOf(join(folder, one.folder)) }))

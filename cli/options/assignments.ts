@@ -1,4 +1,4 @@
-import { withoutCredentials } from '../../runtime/box/hidden-values.ts'
+import { withHiddenVariables } from '../../runtime/box/hidden-values.ts'
 
 /** Reads what stands behind `--set`, or another option like it: `servers=12` and the like. */
 export function assignments(set: readonly string[], option = '--set'): Record<string, string> {
@@ -12,5 +12,5 @@ export function assignments(set: readonly string[], option = '--set'): Record<st
     values.set(name, text.slice(equals + 1))
   }
   // Results record their settings.
-  return option === '--set' ? withoutCredentials(Object.fromEntries(values)) : Object.fromEntries(values)
+  return option === '--set' ? withHiddenVariables(Object.fromEntries(values)) : Object.fromEntries(values)
 }

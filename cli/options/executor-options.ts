@@ -3,6 +3,8 @@ import { InvalidArgumentError, Option } from 'commander'
 import type { RunLimits } from '../../analysis/record.ts'
 import { type Executor, limitsOf } from '../../experiments/run/executor/executor.ts'
 import type { Shard } from '../../experiments/run/store/shard.ts'
+import type { Study } from '../../experiments/study/study.ts'
+import type { VariantStudy } from '../../experiments/study/variants/read-variants.ts'
 import { parseQuantity } from '../../models/framework/values/quantity.ts'
 import type { Command } from './command.ts'
 import { runCount, type ThreadOptions } from './options.ts'
@@ -16,6 +18,9 @@ export interface ExecutorChoice extends ThreadOptions {
   fresh?: boolean
   executor?: (typeof executors)[number]
   redis?: string
+  include?: string[]
+  /** What `include` comes to for the studies of the command: see `withIncluded`. */
+  included?: ReadonlySet<string>
   tasks?: number
   sbatch?: string[]
   shard?: Shard
@@ -36,7 +41,7 @@ export function addExecutorOptions(command: Command): Command {
         .choices(executors)
         .default('threads', 'threads'),
     )
-    .takes('redis')
+    .takes('redis', 'include')
     .option(
       '--tasks <n>',
       "with --executor slurm: maximum number of tasks in the job array, capped by the cluster's limit",
@@ -71,6 +76,19 @@ export function wallTime(expected: string, most = Infinity): (text: string) => n
 }
 
 /**
+ * The same choice with what may go to Redis for some studies. That is decided once for a command.
+ * @throws if something that the user has not named would go there
+ */
+export async function withIncluded<Choice extends ExecutorChoice>(
+  choice: Choice,
+  studies: readonly (Study | VariantStudy)[],
+): Promise<Choice> {
+  if (choice.executor !== 'bullmq' || choice.included !== undefined) return choice
+  const { sharedWithWorkers } = await import('./include.ts')
+  return { ...choice, included: await sharedWithWorkers(studies, choice.include) }
+}
+
+/**
  * Makes the executor that was asked for. Those that few need are loaded only then.
  * @param out results folder
  * @param limits those of the study; the command line comes first
@@ -86,7 +104,13 @@ export async function makeExecutor(choice: ExecutorChoice, out: string, limits: 
       return (await import('../../experiments/run/executor/serial.ts')).serialExecutor({ eventList })
     case 'bullmq': {
       const { bullmqExecutor } = await import('../../experiments/run/executor/bullmq/submit.ts')
-      return bullmqExecutor({ redis: redis!, ...(choice.fresh && { fresh: true }), notice: note, ...each })
+      return bullmqExecutor({
+        redis: redis!,
+        included: choice.included,
+        ...(choice.fresh && { fresh: true }),
+        notice: note,
+        ...each,
+      })
     }
     case 'slurm': {
       const { slurmExecutor } = await import('../../experiments/run/executor/slurm/slurm.ts')
@@ -102,11 +126,13 @@ export async function makeExecutor(choice: ExecutorChoice, out: string, limits: 
 }
 
 function contradiction(choice: ExecutorChoice): string | undefined {
-  const { executor = 'threads', redis, shard, timeLimit, sbatch, fresh } = choice
+  const { executor = 'threads', redis, shard, timeLimit, sbatch, include, fresh } = choice
   if (executor === 'bullmq' && redis === undefined)
     return '--executor bullmq: specify the Redis address with --redis redis://host:6379 or MEANWHILE_REDIS.'
   if (executor !== 'slurm' && sbatch !== undefined)
     return `--sbatch: only --executor slurm submits to Slurm; this is ${executor}.`
+  if (executor !== 'bullmq' && include !== undefined)
+    return `--include: only --executor bullmq sends inputs to other machines; this is ${executor}.`
   if (executor === 'serial' && timeLimit !== undefined)
     return '--time-limit: --executor serial cannot abort a run; use --jobs 1 instead.'
   if (shard !== undefined && (executor === 'bullmq' || executor === 'slurm'))

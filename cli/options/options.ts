@@ -56,6 +56,11 @@ export const sharedOptions = {
       "memory limit per run (default: the machine's memory divided among the threads, up to 4GiB)",
     ).argParser(mebibytes),
   redis: () => new Option('--redis <url>', 'Redis URL, such as redis://:password@host:6379').env('MEANWHILE_REDIS'),
+  include: () =>
+    new Option(
+      '--include <name...>',
+      'variables under "env", and whole files or folders, that may leave this machine (default: none)',
+    ),
   shard: () =>
     new Option('--shard <k/n>', 'run only shard k of n; combine the shards with meanwhile merge').argParser(shardOf),
   sameCode: () =>

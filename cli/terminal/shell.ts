@@ -1,12 +1,15 @@
 import { commandLine } from '../../analysis/command-line.ts'
 import { publicUrl } from '../../experiments/run/executor/bullmq/public-url.ts'
-import { withoutCredential } from '../../runtime/box/hidden-values.ts'
+import { hide } from '../../runtime/box/hidden-values.ts'
 
-/** A word such as `api.env.DB_PASSWORD=...` with its credential hidden. */
-const withoutSetting = (word: string): string =>
-  word.replace(/(?<=\.env\.(\w+)=).*/s, (value, name: string) => withoutCredential(name, value))
+/** A word such as `api.env.DB_PASSWORD=...` with its value hidden, unless it has the levels after `--vary`. */
+function withoutVariable(word: string, index: number, words: readonly string[]): string {
+  const option = words.findLast((one, i) => i <= index && one.startsWith('-'))
+  if (option?.split('=')[0] === '--vary') return word
+  return word.replace(/(?<=\.env\.(\w+)=).*/s, (value, name: string) => hide(name, value))
+}
 
-/** The command as the user gave it, but for passwords: it goes into files that are published. */
+/** The command as the user gave it, without variables and the password of Redis: it goes into files that are published. */
 export function givenCommand(): string {
-  return commandLine(['meanwhile', ...process.argv.slice(2)].map(withoutSetting).map(publicUrl))
+  return commandLine(['meanwhile', ...process.argv.slice(2)].map(withoutVariable).map(publicUrl))
 }

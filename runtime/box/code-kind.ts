@@ -1,4 +1,4 @@
-import { define, type Parameter, type PlainValue } from '../../models/framework/parameters/parameter.ts'
+import { define, type Parameter, type PlainValue, plainValue } from '../../models/framework/parameters/parameter.ts'
 import { ValueProblem } from '../../models/framework/values/value-problem.ts'
 import type { Simulation } from '../../engine/index.ts'
 import { codeKindOf } from '../../models/framework/model/description.ts'
@@ -10,7 +10,8 @@ import station, { type Station } from '../../models/parts/station/part.ts'
 import { cpuMetrics, cpuParameters, cpuSigns, statesExtension } from '../../models/parts/station/extension.ts'
 import { copyLimits } from '../../models/parts/station/endpoint-flow.ts'
 import { expectation } from './expectation.ts'
-import { isHidden, orFromEnvironment, withoutCredential } from './hidden-values.ts'
+import { textOfValue } from '../../models/framework/parameters/data/input-texts.ts'
+import { hide, isHidden, orFromEnvironment } from './hidden-values.ts'
 import { requestMix, requestSequence } from './requests.ts'
 
 export const parameters = {
@@ -61,16 +62,27 @@ const { cpuUsage, throttled, throttledWait } = cpuMetrics
 
 export type Options = PartOptions<typeof parameters & { cpu: typeof cpu }> & Connections
 
-/** An environment variable. Numbers stay numbers, so that a range of them can be varied. */
-function variable(name: string, usual: PlainValue, hidesCredentials: boolean): Parameter {
+/** The value that a hidden one stands for, if that is at hand. */
+function inTheOpen(value: PlainValue): PlainValue {
+  const text = isHidden(value) ? textOfValue(value) : undefined
+  return text === undefined ? value : plainValue(text)
+}
+
+/**
+ * An environment variable. Numbers stay numbers, so that a range of them can be varied.
+ * @param isConstant whether its values are hidden in the runs
+ */
+function variable(name: string, given: PlainValue, isConstant: boolean): Parameter {
   const expects = 'text, a number, true or false'
+  const usual = isConstant ? given : inTheOpen(given)
   const parse = (input: unknown): PlainValue => {
-    if (isHidden(input)) return orFromEnvironment(input)
     if (typeof input !== 'string' && typeof input !== 'boolean' && !Number.isFinite(input))
       throw new ValueProblem(input, expects)
-    const isNumber = (typeof usual === 'number' || isHidden(usual)) && String(Number(input)) === input
-    const value = isNumber ? Number(input) : (input as PlainValue)
-    return hidesCredentials ? withoutCredential(name, value) : value
+    const value = isHidden(input) && input !== given ? orFromEnvironment(input) : (input as PlainValue)
+    if (isConstant) return hide(name, value)
+    // A thread does not have the hidden default, and must read a level as the study has read it.
+    const isNumber = (typeof given === 'number' || isHidden(given)) && String(Number(value)) === value
+    return isNumber ? Number(value) : inTheOpen(value)
   }
   const kind = typeof usual !== 'number' ? 'text' : Number.isInteger(usual) ? 'integer' : 'real'
   const options = { doc: `Environment variable ${name} of the code.`, default: usual, unit: kind === 'text' ? '' : '1' }

@@ -4,7 +4,7 @@
  * `work`. The answers to the code's calls take that server too, for `workPerCall`. start-code.ts evaluates the bundle
  * with simulated globals, and handlers.ts turns a job into a call of an exported function or a request to a server.
  * clients.ts makes the requests of clients, as requests.ts and expectation.ts read them from the study. findings.ts
- * collects remarks for the end of the run, and hidden-values.ts keeps the values of `env` out of the results.
+ * collects remarks for the end of the run, and hidden-values.ts keeps `env` and the data files out of the results.
  *
  * Invariant: each copy, and each restart after a crash, evaluates the bundle anew. The code itself takes no simulated
  * time. A `Runner` (runner.ts) replaces start-code.ts when the code runs in real time.
@@ -28,7 +28,7 @@ import { addDatabases } from '../protocols/postgres/pglite/database.ts'
 import type { SqlSetting } from '../protocols/postgres/pglite/snapshot.ts'
 import { codeKind, type Options, parameters } from './code-kind.ts'
 import { CodeService } from './code-service.ts'
-import { revealed } from './hidden-values.ts'
+import { isHidden, revealed } from './hidden-values.ts'
 import { type BoxSetting, runners } from './runner.ts'
 
 /** A box of a system that runs the user's code, as plain data. */
@@ -40,9 +40,9 @@ export interface CodeBox {
   readonly run?: string | undefined
   /** Environment variables; each is a parameter, such as `checkout.env.RETRIES`. */
   readonly env?: Readonly<Record<string, PlainValue>> | undefined
-  /** The variables that are no factors. A credential that one of them is set to is hidden. */
+  /** The variables that the study neither varies nor computes with. Their values are hidden in the runs. */
   readonly constants?: readonly string[] | undefined
-  /** The variables that hold files with credentials, in base64, by the paths of these files in the bundle. */
+  /** What stands for each data file, by its path in the bundle: a hidden value, or in results of release 2.0 a variable. */
   readonly secretFiles?: Readonly<Record<string, string>> | undefined
   /** Names of the parts that it calls, by the host names in the code. */
   readonly hosts?: Readonly<Record<string, string>> | undefined
@@ -57,7 +57,10 @@ const wholeBundles = new WeakMap<CodeBundle, CodeBundle>()
 function withSecretFiles({ bundle, env, secretFiles }: CodeBox): CodeBundle {
   if (secretFiles === undefined) return bundle
   if (!wholeBundles.has(bundle)) {
-    const files = Object.entries(secretFiles).map(([path, name]) => [path, revealed(env![name])])
+    const files = Object.entries(secretFiles).map(([path, name]) => [
+      path,
+      revealed(isHidden(name) ? name : env![name]),
+    ])
     wholeBundles.set(bundle, { ...bundle, files: { ...bundle.files, ...Object.fromEntries(files) } })
   }
   return wholeBundles.get(bundle)!

@@ -1,12 +1,13 @@
 /**
- * Keeps the values of environment variables out of what is saved and shared. `$NAME@hash` stands for such a value, as
- * `name@hash` does for a file: it is part of the id of a run, and its text travels with the run. Unlike a file, the text
- * is not saved with the results. It comes from the study again, or from the environment of the command.
+ * Keeps the values of environment variables, and the data files that code reads, out of what is saved and shared.
+ * `$NAME@hash` stands for such a value, as `name@hash` does for a column of data, and its text travels with the run to a
+ * thread. Unlike a column, the text is not saved with the results. It comes from the study again, or from the
+ * environment of the command. Every value is treated alike, since nothing tells a password from a setting.
  * This imports nothing from Node.
  */
 import { scrypt } from '@noble/hashes/scrypt.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { takeFiles, textOfValue } from '../../models/framework/parameters/data/input-texts.ts'
+import { takeFiles, tellOfFile, textOfValue } from '../../models/framework/parameters/data/input-texts.ts'
 import type { ParameterValues, PlainValue } from '../../models/framework/parameters/parameter.ts'
 import { shortHash } from '../../models/framework/values/hash.ts'
 import { getOrInsert } from '../../models/framework/values/maps.ts'
@@ -22,58 +23,46 @@ export const isHidden = (value: unknown): value is string => typeof value === 's
 export const variableOf = (hidden: string): string => hidden.slice(1, hidden.indexOf('@'))
 
 /** The variable of a parameter such as `api.env.RETRIES`; undefined for any other parameter. */
-export const variableIn = (parameter: string): string | undefined => /^\w+\.env\.(\w+)$/.exec(parameter)?.[1]
+export const variableIn = (parameter: string): string | undefined =>
+  /^\w+\.(?:only\.\d+\.)?env\.(\w+)$/.exec(parameter)?.[1]
 
-const secretNames = [
-  /(PASS(WORD|WD|PHRASE)?|PWD|SECRET|TOKEN|KEY|CREDENTIALS?|CREDS|AUTH(ORIZATION)?|COOKIE|SALT)(_?(ID|HASH|\d+))?$/i,
-  /(^|_)(PW|PIN|PAT|SK|JWT|OTP|BASE64)$/i,
-]
-/** These also name settings, as in `TOKEN_TTL`, which are numbers. */
-const secretWords = /PASSW|SECRET|TOKEN|CREDENTIAL|PRIVATE|API_?KEY/i
-const secretTexts = [
-  /:[^\s/@]+@|[?&;]\s*\w*(key|pwd|sig|signature|auth|code)=|^(bearer|basic) |-----BEGIN|^[sr]k[-_]/i,
-  // Generated keys: long words of letters and digits, and shorter ones in both cases.
-  /(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{12}|[a-z]{20}/i,
-  /(?=[a-zA-Z]*\d)(?=[a-z\d]*[A-Z])(?=[A-Z\d]*[a-z])[a-zA-Z\d]{8}/,
-]
+/**
+ * The cost of scrypt, which makes guesses at a value slow to test: about 70 ms for a variable, and 10 ms for a file,
+ * of which a box may have hundreds.
+ */
+const costs = { variable: 2 ** 14, file: 2 ** 11 }
 
-/** Whether a variable looks like a password, a token or a key, by its name or by its value. */
-export function isCredential(name: string, value: PlainValue): boolean {
-  const text = String(value)
-  if (/^(true|false|)$/.test(text)) return false
-  if (secretNames.some((one) => one.test(name))) return true
-  if (Number.isFinite(Number(text))) return false
-  return secretWords.test(`${name} ${text}`) || secretTexts.some((one) => one.test(text))
-}
-
-/** Whether a value is unlikely to be in a text by chance, as `postgres` or `5000` would be. */
-export const isDistinctive = (text: string): boolean => text.length >= 6 && !/^([a-z]{0,12}|[\d.]{0,7})$/.test(text)
+const slowHash = (text: string, salt: string, cost: number): string =>
+  bytesToHex(scrypt(text, salt, { N: cost, r: 8, p: 1, dkLen: 8 }))
 
 const hashes = new Map<string, string>()
 
-/** What stands for a value. The hash of a credential is slow to compute, so that guesses are slow to test. */
+/** What stands for the value of a variable. */
 export function hide(name: string, value: PlainValue): string {
   if (isHidden(value)) return value
   const text = String(value)
-  const hash = getOrInsert(hashes, `${name}=${text}`, () =>
-    isCredential(name, text)
-      ? bytesToHex(scrypt(text, name, { N: 2 ** 14, r: 8, p: 1, dkLen: 8 }))
-      : shortHash(`${name}=${text}`, 16),
-  )
-  takeFiles({ [`$${name}@${hash}`]: text })
-  return `$${name}@${hash}`
+  const assignment = `${name}=${text}`
+  const hidden = `$${name}@${getOrInsert(hashes, assignment, () => slowHash(text, name, costs.variable))}`
+  // Results of release 2.0 have a fast hash for most values.
+  const stored = `$${name}@${shortHash(assignment, 16)}`
+  takeFiles({ [hidden]: text, [stored]: text })
+  return hidden
 }
 
-/** The value of a variable with a credential hidden, and any other as it is. */
-export const withoutCredential = <T extends PlainValue>(name: string, value: T): T | string =>
-  isCredential(name, value) ? hide(name, value) : value
+/** What stands for the content of a file, which is given in base64. */
+export function hideFile(content: string): string {
+  const digest = shortHash(content, 64)
+  const hidden = `$FILE@${getOrInsert(hashes, digest, () => slowHash(digest, 'FILE', costs.file))}`
+  takeFiles({ [hidden]: content })
+  return hidden
+}
 
-/** Values of parameters with the credentials among them hidden. */
-export const withoutCredentials = (set: Readonly<Record<string, string>>): Record<string, string> =>
+/** Values of parameters, with those of variables hidden. */
+export const withHiddenVariables = (set: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(
     Object.entries(set).map(([parameter, value]) => {
       const name = variableIn(parameter)
-      return [parameter, name === undefined ? value : withoutCredential(name, value)]
+      return [parameter, name === undefined ? value : hide(name, value)]
     }),
   )
 
@@ -86,36 +75,33 @@ export const namesInEnvironment = (all: readonly string[]): string[] =>
     (all.some((other) => other !== one && variableOf(other) === variableOf(one)) ? longName : variableOf)(one),
   )
 
-/** Hidden values as the environment of another process, which gets them by `takeFromEnvironment`. */
+/** Hidden values as the environment of another process, which reads them with `inEnvironment`. */
 export const asEnvironment = (all: readonly string[]): Record<string, string> =>
   Object.fromEntries(all.map((hidden) => [longName(hidden), revealed(hidden)]))
 
-/** What the environment of the command has for a hidden value: that very value, or the user's own credential or address. */
-function inEnvironment(hidden: string): string | undefined {
-  const name = variableOf(hidden)
+/** What the environment of the command has for a hidden value. It may be another value. */
+export function inEnvironment(hidden: string): string | undefined {
   const { env = {} } = (globalThis as Partial<typeof globalThis>).process ?? {}
-  const text = env[longName(hidden)] ?? env[name]
-  if (text === undefined) return undefined
-  return /(URL|URI|DSN)$/i.test(name) || isCredential(name, text) || hide(name, text) === hidden ? text : undefined
+  return env[longName(hidden)] ?? env[variableOf(hidden)]
 }
 
-/** A hidden value whose text is not at hand gives way to that of the environment, which then has run ids of its own. */
+/** A hidden value whose text is not at hand gives way to the value in the environment, which has run ids of its own. */
 export function orFromEnvironment(hidden: string): string {
   const text = textOfValue(hidden) === undefined ? inEnvironment(hidden) : undefined
-  return text === undefined ? hidden : hide(variableOf(hidden), text)
+  if (text === undefined) return hidden
+  const found = hide(variableOf(hidden), text)
+  if (textOfValue(hidden) !== undefined) return hidden
+  tellOfFile(otherValueText(variableOf(hidden)))
+  return found
 }
 
-/** To repeat a saved run: a hidden value whose text is not at hand gets that of the environment. */
-export function takeFromEnvironment(hidden: string): void {
-  const text = textOfValue(hidden) ?? inEnvironment(hidden)
-  if (text !== undefined) takeFiles({ [hidden]: text })
-}
+/** The warning for a variable or a file that stands in for the one of the study, as a reader's own password does. */
+export const otherValueText = (name: string): string =>
+  `${name} differs here from the one that the study had, so the runs may differ too.`
 
 /** The message for hidden values whose texts are not at hand. */
-export function missingText(hidden: readonly string[]): string {
-  const names = namesInEnvironment(hidden)
-  return `Missing from the environment: ${names.join(', ')}. The code needs these values, and neither results nor packs keep them. Set them, and repeat the command. Only a password, key or URL may have another value than the study had.`
-}
+export const missingText = (hidden: readonly string[]): string =>
+  `Missing from the environment: ${namesInEnvironment(hidden).join(', ')}. Results and packs do not keep values under "env". Set the variables, and repeat the command.`
 
 /**
  * The value of a variable as the code gets it.
@@ -128,19 +114,24 @@ export function revealed(value: unknown): string {
   return text
 }
 
+/** A shorter value is in most messages by chance, characters. */
+const shortestMasked = 4
+
 /** A message of a run, with the name of a variable in place of each hidden value that the code has put into it. */
 export function withoutHidden(message: string, parameters: ParameterValues): string {
-  return Object.values(parameters)
-    .filter(isHidden)
-    .reduce((rest, hidden) => {
-      const text = textOfValue(hidden) ?? ''
-      const isSecret = isDistinctive(text) || (text.length > 3 && isCredential(variableOf(hidden), text))
-      return isSecret ? rest.split(text).join(`$${variableOf(hidden)}`) : rest
-    }, message)
+  const hidden = Object.values(parameters).filter(isHidden)
+  const names = new Map(hidden.map((one) => [textOfValue(one) ?? '', `$${variableOf(one)}`]))
+  // The longest comes first, since one value may be a part of another.
+  const texts = [...names.keys()].filter((text) => text.length >= shortestMasked).sort((a, b) => b.length - a.length)
+  if (texts.length === 0) return message
+  return message.replaceAll(new RegExp(texts.map(RegExp.escape).join('|'), 'g'), (text) => names.get(text)!)
 }
 
 /** Saved parameters, with those values hidden that a design point hides. A value that was a factor is saved in the open. */
 export function hiddenAsIn(point: ParameterValues, saved: ParameterValues): ParameterValues {
-  const hidden = Object.keys(point).filter((name) => isHidden(point[name]) && name in saved)
-  return { ...saved, ...Object.fromEntries(hidden.map((name) => [name, hide(variableIn(name)!, saved[name]!)])) }
+  const names = Object.keys(point).filter((name) => isHidden(point[name]) && name in saved)
+  const plain = (value: PlainValue): PlainValue => (isHidden(value) ? (textOfValue(value) ?? value) : value)
+  const asInPoint = (name: string): PlainValue =>
+    saved[name] === point[name] ? saved[name]! : hide(variableIn(name)!, plain(saved[name]!))
+  return { ...saved, ...Object.fromEntries(names.map((name) => [name, asInPoint(name)])) }
 }

@@ -15,6 +15,7 @@ import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { SourceMap } from 'node:module'
 import { basename, join, relative, resolve } from 'node:path'
 import type { BuildFailure, Message } from 'esbuild'
+import { requireConsent } from '../../analysis/pack/consent.ts'
 import { withSourceExcerpt } from '../../analysis/source-excerpt.ts'
 import { type BundledModule, type CodeBundle, importPrefix, isInPackage, packageOf, twins } from './bundle.ts'
 import type { InlineCode } from './compile-source.ts'
@@ -35,7 +36,7 @@ export interface CodeSources {
   readonly files?: readonly string[] | undefined
 }
 
-/** The files travel with every run, and stay beside the results. */
+/** The files travel with every run. */
 const mostBytes = 64 * 2 ** 20
 
 /**
@@ -43,6 +44,7 @@ const mostBytes = 64 * 2 ** 20
  * @param read collects the absolute paths of the user's files
  * @param imported collects those of the modules that the code names in an import or a `require`
  * @throws if a file is missing, or does not compile: the message shows the place
+ * @throws if the code is in a pack, and the user does not consent
  */
 export async function buildBundle(
   folder: string,
@@ -63,6 +65,8 @@ export async function buildBundle(
   const texts = new Map(inline && [[main, '\n'.repeat(inline.line - 1) + inline.text]])
   const found = new FoundFiles(root, pathOf)
   const listed = (sources.files ?? []).flatMap((path) => found.list(path))
+  // Bundling loads packages from the folder of the study, such as its TypeScript.
+  await requireConsent([main, root])
   const explained = (error: BuildFailure, compiled?: Scan): never => {
     const [first] = error.errors ?? []
     if (first === undefined) throw error
@@ -73,6 +77,7 @@ export async function buildBundle(
   const scanned = await scan(root, [main, respond ?? main, ...listed], found, texts).catch(explained)
   // The order in which esbuild comes to them varies.
   const modules: Scan = new Map([...scanned].toSorted(([a], [b]) => (pathOf(a) < pathOf(b) ? -1 : 1)))
+  await requireConsent([...modules.keys()].filter((file) => !isInPackage(file)))
   const named = [...found.readable].filter(existsSync).map((file) => realpathSync(file))
   const { text, map } = await link({ root, modules, main, isInline: inline !== undefined, respond, named }).catch(
     (error: BuildFailure) => explained(error, modules),
@@ -85,10 +90,6 @@ export async function buildBundle(
   const paths = new Set([...modules.keys(), ...files].map(pathOf))
   const packages = declaredIn(manifestOf(main), ['dependencies', 'devDependencies', 'optionalDependencies'])
   const indexOf = (file: string): number => [...modules.keys()].indexOf(file)
-  const local = [...found.local]
-    .filter((file) => !paths.has(pathOf(file)))
-    .toSorted()
-    .map((file) => [pathOf(file), { file, modified: statSync(file).mtimeMs }] as const)
   const graph = {
     modules: tableOf(modules, pathOf),
     main: indexOf(main),
@@ -98,7 +99,6 @@ export async function buildBundle(
       .map(pathOf)
       .filter((path) => !paths.has(path))
       .toSorted(),
-    ...(local.length > 0 && { local: Object.fromEntries(local) }),
     packages: packages.filter((name) => isInstalled(name, main)),
   }
   const contents = files.map((file) => [pathOf(file), contentOf(file).toString('base64')] as const)

@@ -23,13 +23,8 @@ export interface ModuleGraph {
   readonly started?: readonly number[]
   /** Regular expressions for the paths that were searched: a file that matches is in the bundle, is left out, or does not exist. */
   readonly searched: readonly string[]
-  /** Files that the code names, and that are not in the bundle since they may be secret or are too large. */
+  /** Files in a folder that the code names, which are not in the bundle since they are no code or are too large. */
   readonly leftOut: readonly string[]
-  /**
-   * The files that a run reads from the disk if they are unchanged: an absolute path and the time of last change, ms.
-   * A hash would let a reader of the results test guesses of a secret.
-   */
-  readonly local?: Readonly<Record<string, { readonly file: string; readonly modified: number }>>
   /** The installed packages that the user's package.json lists, whether or not they are in the bundle. */
   readonly packages: readonly string[]
 }
@@ -66,6 +61,9 @@ export const importPrefix = 'import '
 export const appFolder = '/app'
 
 export const isInPackage = (path: string): boolean => /(^|[\\/])node_modules[\\/]/.test(path)
+
+/** Whether a file is the user's, and is no JavaScript or TypeScript. Such a file is shared only if the user names it. */
+export const isUserData = (path: string): boolean => !isInPackage(path) && !/\.[mc]?[jt]sx?$/.test(path)
 
 /** The name of the package that a path is in. */
 export const packageOf = (path: string): string | undefined =>

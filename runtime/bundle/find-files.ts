@@ -4,13 +4,9 @@ import { isInPackage } from './bundle.ts'
 import { anchor, type Name, unknown } from './named-paths.ts'
 
 const modules = /(?<!\.d)\.[mc]?[jt]sx?$/
-/** Templates, schemas and scripts: they are code, and so hold no secrets. */
+/** Templates, schemas and scripts, which code loads from a folder by computed names. */
 const otherSources = /\.(hbs|handlebars|mustache|ejs|eta|pug|njk|liquid|html|sql|graphql|gql|proto|lua)$/
 const tests = /\.(test|spec)\.\w+$|\/__(tests|mocks)__\//
-/** Keys, which often have no extension. */
-const secrets = /\.(pem|key|env)$|\/[^./]*$/
-/** Key stores, and what is in a hidden folder. */
-const possibleSecrets = /\.(p12|pfx)$|\/\.(?!well-known\/)[^./]/
 /** Files of packages that no code reads, or that differ between machines. */
 const needless = /\.(d\.[mc]?ts|map|md|node|exe|dll|so|dylib)$/
 
@@ -54,10 +50,8 @@ export class FoundFiles {
   readonly readable = new Set<string>()
   /** The readable files that are listed, or named in full. */
   readonly named = new Set<string>()
-  /** The files that a name matches, and that may be secret or are too large. */
+  /** The files that a name matches, and that are no code or are too large. */
   readonly leftOut = new Set<string>()
-  /** The files in `leftOut` that a run may read from the disk: see `ModuleGraph`. */
-  readonly local = new Set<string>()
   /** See `ModuleGraph`. */
   readonly searched = new Set<string>()
   private readonly root: string
@@ -150,11 +144,6 @@ export class FoundFiles {
     const isSmall = statOf(file)!.size <= largestFound
     if (isInPackage(file)) return isSmall && !needless.test(file)
     const path = `/${slashed(relative(this.root, file))}`
-    if (secrets.test(path)) return false
-    if (possibleSecrets.test(path)) {
-      if (isNamed) this.local.add(file)
-      return false
-    }
     if (tests.test(path)) return isNamed
     return isNamed || (isSmall && (isAsked || modules.test(file) || otherSources.test(file)))
   }

@@ -37,7 +37,7 @@ const kindOf = (isFile: boolean): object => ({
   isSocket: no,
 })
 
-/** The files of one process, in memory: at first those of its bundle, and its local ones. Nothing is written to the disk. */
+/** The files of one process, in memory: at first those of its bundle. Nothing is written to the disk. */
 class Files {
   private readonly host: CodeProcess
   /** A file of the bundle is in base64 until it is read. One that is null is listed in its folder, and its content is not in the bundle. */
@@ -81,12 +81,6 @@ class Files {
   private chunksOf(path: Path): Buffer[] | undefined {
     const content = this.contents.get(this.pathOf(path))
     if (typeof content !== 'string') return content ?? undefined
-    const local = Object.keys(this.host.bundle.graph.local ?? {}).find((one) => inApp(one) === this.pathOf(path))
-    if (local !== undefined)
-      warn(
-        this.host,
-        `read ${local} from this machine. It may be secret, so results, packs and other machines do not get it. If they should, list it under "files"`,
-      )
     const chunks = [Buffer.from(content, 'base64')]
     this.contents.set(this.pathOf(path), chunks)
     return chunks

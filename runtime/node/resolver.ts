@@ -1,4 +1,3 @@
-import { readFileSync, statSync } from 'node:fs'
 import { posix } from 'node:path'
 import {
   appFolder,
@@ -15,18 +14,6 @@ export const isPath = (specifier: string): boolean => /^(\/|\.\.?(\/|$))/.test(s
 
 /** A path of a bundle as the code sees it. */
 export const inApp = (path: string): string => posix.resolve(appFolder, path)
-
-/** The files of a bundle, with the local ones that this machine has. */
-export function filesHere({ files, graph }: CodeBundle): CodeBundle['files'] {
-  const local = Object.entries(graph.local ?? {}).flatMap(([path, { file, modified }]) => {
-    try {
-      return statSync(file).mtimeMs === modified ? [[path, readFileSync(file, 'base64')] as const] : []
-    } catch {
-      return []
-    }
-  })
-  return { ...files, ...Object.fromEntries(local) }
-}
 
 /**
  * What a specifier leads to: the index of a module, or why there is none. `absent`: Node would find none either. `left out`: it exists, and is not
@@ -55,7 +42,7 @@ export class Resolver {
   private constructor(bundle: CodeBundle) {
     const { graph } = bundle
     this.graph = graph
-    this.files = Object.fromEntries(Object.entries(filesHere(bundle)).map(([path, bytes]) => [inApp(path), bytes]))
+    this.files = Object.fromEntries(Object.entries(bundle.files).map(([path, bytes]) => [inApp(path), bytes]))
     this.filenames = graph.modules.map(({ path }, index) => {
       // All folders above that of the study look like the root.
       const filename = this.indices.has(inApp(path)) ? `/${index}${inApp(path)}` : inApp(path)

@@ -1,4 +1,4 @@
-import { strToU8 } from 'fflate'
+import { strFromU8, strToU8 } from 'fflate'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
@@ -11,7 +11,7 @@ import { readRecords, readSummary } from '../../../analysis/csv/files/read-table
 import { toJson } from '../../../analysis/json.ts'
 import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
 import { type Files, unzipFiles } from '../../../analysis/pack/archive.ts'
-import { packOfResults, trustPackOf } from '../../../analysis/pack/consent.ts'
+import { trustPackOf } from '../../../analysis/pack/consent.ts'
 import { openPack } from '../../../analysis/pack/open-pack.ts'
 import { paperFile } from '../../../analysis/pack/layout.ts'
 import { drawPaper, type Paper, paperDescription, writeTexts } from '../../../analysis/paper/paper.ts'
@@ -19,15 +19,11 @@ import { buildId } from '../../../experiments/inputs/build-id.ts'
 import { studyText } from '../../../experiments/study/text/study-text.ts'
 import type { OpenPaper } from '../results/open-paper.ts'
 import { threadExecutor } from '../../../experiments/run/executor/threads.ts'
-import {
-  hiddenOfRuns,
-  isPublic,
-  manifestsOf,
-  refuseCredentials,
-  variableFiles,
-} from '../../../experiments/checks/reproduce/pack-variables.ts'
 import { checkRunnable, differencesOf, reproduce } from '../../../experiments/checks/reproduce/reproduce.ts'
-import { namesInEnvironment, variableOf } from '../../../runtime/box/hidden-values.ts'
+import { includedNames } from '../../options/include.ts'
+import { divide, namesOf, refuseHeld, repeatedIn, type Sharing } from '../../../experiments/run/store/sharing.ts'
+import { neededText } from '../../../experiments/run/store/private-inputs.ts'
+import { packedInputs, refuseOpenValues } from '../../../experiments/checks/reproduce/packed-inputs.ts'
 import { makePack, type PackedStudy, packName, placeOf } from '../../../analysis/pack/make-pack.ts'
 import { minutesText } from '../../../analysis/pack/pack-readme.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
@@ -37,9 +33,10 @@ import { packageVersion } from '../../../models/framework/package-root.ts'
 import { costFile, runMinutes } from '../../../experiments/checks/reproduce/run-cost.ts'
 import { isBundleOutdated, ownPackage } from '../../../experiments/checks/reproduce/own-package.ts'
 import {
-  sourcesOf,
   sourcesTogether,
   type StudySources,
+  type StudyToShare,
+  studyToShare,
   surroundingsOf,
 } from '../../../experiments/checks/reproduce/study-sources.ts'
 import { buildMissingExplorer } from '../../build-explorer.ts'
@@ -52,6 +49,26 @@ import { savedStudyIn } from '../../../experiments/study/files/saved-study.ts'
 export interface PackOptions {
   out?: string
   study?: string
+  include?: readonly string[]
+  /** The arguments and other options of the command, for a message that proposes it again. */
+  words: readonly string[]
+}
+
+/** What the user has named for a pack. */
+interface Choice extends Sharing {
+  /** The end of a message: the command that includes some more names. */
+  readonly remedy: (names: readonly string[]) => string
+}
+
+/** @throws if something that the user has not named cannot stay out of the pack */
+async function choiceOf(studies: readonly StudyToShare[], { include, words }: PackOptions): Promise<Choice> {
+  const items = studies.flatMap((study) => study.items)
+  const named = await includedNames(items, include, 'the pack')
+  const remedy = (names: readonly string[]): string =>
+    `run: ${commandLine(['meanwhile', 'pack', ...words, '--include', ...named, ...names])}`
+  const sharing = divide(items, named)
+  refuseHeld(sharing.withheld, remedy)
+  return { ...sharing, remedy }
 }
 
 /**
@@ -64,24 +81,23 @@ export async function packAndReport(folder: string, options: PackOptions): Promi
       `${folder} was measured in real time (--real), and a pack holds results that can be reproduced byte for byte. Name this folder under "measured" in the study, sweep it without --real, and pack those results.`,
     )
   const out = options.out ?? outputFile(`${packName(readManifest(folder).study.name)}.zip`)
-  // Reading the study runs its code too.
-  if (packOfResults(folder) !== undefined) await checkRunnable(folder, readManifest(folder))
   const study = await studyOf(folder, options.study)
-  if (existsSync(join(folder, 'runs.csv'))) return await packStudies([{ results: folder, sources: study }], out)
+  const choice = await choiceOf([study], options)
+  const sources = study.sources(choice)
+  if (existsSync(join(folder, 'runs.csv'))) return await packStudies([{ results: folder, sources }], choice, out)
   using scratch = scratchFolder('pack')
-  if (await makeRows(folder, study, scratch.path))
-    await packStudies([{ results: scratch.path, sources: study, isScratch: true }], out)
+  if (await makeRows(folder, sources, scratch.path))
+    await packStudies([{ results: scratch.path, sources, isScratch: true }], choice, out)
 }
 
 /** The same for a paper: one pack with all its studies, and its own figures and texts as they follow from them now. */
 export async function packPaper(paper: OpenPaper, options: PackOptions): Promise<void> {
   if (options.study !== undefined) throw new Error(`--study is for one study, and "${paper.name}" is a paper.`)
   const out = options.out ?? outputFile(`${packName(paper.name)}.zip`)
-  const sources = []
-  for (const { name, given, folder, manifest } of paper.studies) {
-    if (packOfResults(folder) !== undefined) await checkRunnable(folder, manifest)
-    sources.push([name, await studyOf(folder, given === folder ? undefined : given)] as const)
-  }
+  const read = []
+  for (const { given, folder } of paper.studies) read.push(await studyOf(folder, given === folder ? undefined : given))
+  const choice = await choiceOf(read, options)
+  const sources = read.map((study, i) => [paper.studies[i]!.name, study.sources(choice)] as const)
   writeTexts(paper)
   await drawPaper(paper, { build: buildId() })
   const studies = sourcesTogether(sources).map((one, i) => ({
@@ -89,7 +105,7 @@ export async function packPaper(paper: OpenPaper, options: PackOptions): Promise
     results: paper.studies[i]!.folder,
     sources: one,
   }))
-  await packStudies(studies, out, paper)
+  await packStudies(studies, choice, out, paper)
 }
 
 /**
@@ -132,15 +148,18 @@ function filesOfPaper(paper: Paper, file: string, studies: readonly PackedStudy[
   ])
 }
 
-async function packStudies(all: readonly StudyToPack[], out: string, paper?: Paper): Promise<void> {
+async function packStudies(all: readonly StudyToPack[], choice: Choice, out: string, paper?: Paper): Promise<void> {
   const uncosted = all
     .flatMap(({ results, isScratch }) => (isScratch ? [] : join(results, costFile)))
     .filter((file) => !existsSync(file))
   const studies: (StudyToPack & PackedStudy & { readonly manifest: Manifest })[] = []
+  const inputs = []
   for (const one of all) {
     const manifest = readManifest(one.results)
     await checkRunnable(one.results, manifest)
-    studies.push({ ...one, manifest, study: one.sources.name, minutes: await runMinutes(one.results) })
+    const { files, ...ofInputs } = packedInputs(one.sources.study, placeOf(one), choice)
+    inputs.push(...files)
+    studies.push({ ...one, ...ofInputs, manifest, study: one.sources.name, minutes: await runMinutes(one.results) })
   }
   const sources = all.map((one) => one.sources)
   const around = surroundingsOf(...sources.map(({ study }) => study))
@@ -152,14 +171,14 @@ async function packStudies(all: readonly StudyToPack[], out: string, paper?: Pap
   if (around.program === undefined) buildMissingExplorer()
   const program = around.program ?? (await ownPackage())
   const allocation = all.flatMap((one) => [...allocationOf(one.results, one.sources, placeOf(one))])
-  const manifests = all.flatMap(({ results }) => manifestsOf(results))
-  const hidden = [...new Set(manifests.flatMap(([, one]) => hiddenOfRuns(one)))]
-  const credentials = namesInEnvironment(hidden.filter((one) => !isPublic(one)))
+  const lacking = choice.withheld.flatMap(({ input }) => input ?? [])
+  const needs = lacking.length === 0 ? undefined : neededText(lacking)
   const ofPaper = paper && { ...paper, results: paper.folder, file: `${paper.name}.yaml` }
   const extra = new Map([
     [program.name, program.bytes],
     ...around.files,
-    ...all.flatMap((one) => [...one.sources.files, ...variableFiles(one.results, placeOf(one))]),
+    ...sources.flatMap(({ files }) => [...files]),
+    ...inputs,
     ...allocation,
     ...(ofPaper ? filesOfPaper(ofPaper, ofPaper.file, studies) : []),
   ])
@@ -174,10 +193,9 @@ async function packStudies(all: readonly StudyToPack[], out: string, paper?: Pap
     program: program.name,
     extra,
     contents,
-    credentials,
+    needs,
   })
-  const packed = unzipFiles(bytes, 'The pack')
-  for (const one of all) refuseCredentials(one.results, packed, one.sources.credentials)
+  refuseRepeated(bytes, program.name, choice)
   await checkPack(bytes, all)
   writeWholeFile(out, bytes)
   const sum = (of: (one: (typeof studies)[number]) => number): number =>
@@ -190,16 +208,33 @@ async function packStudies(all: readonly StudyToPack[], out: string, paper?: Pap
   print(
     `All runs take ${minutesText(sum(({ minutes }) => minutes))} min on one core${costs.length === 0 ? '' : ` (saved in ${list(costs)})`}.`,
   )
-  const variables = [...new Set(hidden.filter(isPublic).map(variableOf))]
+  reportContents(sources, choice, needs)
+  studies.forEach(warnOfGaps)
+  if (!extra.has('package-lock.json')) warn('no package-lock.json found, so the pack does not record package versions.')
+}
+
+/** @throws if a file of the pack, other than Meanwhile itself, has the value of a withheld variable */
+function refuseRepeated(bytes: Uint8Array, program: string, { withheld, remedy }: Choice): void {
+  if (withheld.length === 0) return
+  const files = [...unzipFiles(bytes, 'The pack')].map(
+    ([path, content]) => [path.replace(/^[^/]*\//, ''), content] as const,
+  )
+  const texts = files.flatMap(([path, content]) => (path === program ? [] : [[path, strFromU8(content)] as const]))
+  refuseHeld(repeatedIn(new Map(texts), withheld), remedy)
+}
+
+/** Lists what a pack has of the user's files and variables, and what it lacks. */
+function reportContents(sources: readonly StudySources[], { included, withheld }: Sharing, needs?: string): void {
+  const variables = namesOf(included.filter(({ file }) => file === undefined))
   const taken = [
     ...new Set(sources.flatMap((one) => one.taken)),
     ...(variables.length > 0 ? [`under "env", the values of ${list(variables)}`] : []),
   ]
   if (taken.length > 0) print(['Besides the study and its results, it has:', ...taken].join('\n  '))
-  if (credentials.length > 0)
-    print(`It leaves out the credentials ${list(credentials)}, which reproduce takes from its environment.`)
-  studies.forEach(warnOfGaps)
-  if (!extra.has('package-lock.json')) warn('no package-lock.json found, so the pack does not record package versions.')
+  const leftOut = namesOf(withheld.filter(({ file, input }) => file ?? input))
+  if (leftOut.length > 0)
+    print(`It leaves out ${list(leftOut)}. To share any that is no secret, name it after --include.`)
+  if (needs !== undefined) print(`To reproduce it, a reader needs ${needs}.`)
 }
 
 function warnOfGaps({ results, sources, manifest }: StudyToPack & { readonly manifest: Manifest }): void {
@@ -240,7 +275,7 @@ async function checkCopy(copy: string, results: string): Promise<void> {
  * The study of some results with the files that it reads, once it is sure that it is theirs.
  * @throws when there is none, or when it has been changed since
  */
-async function studyOf(folder: string, given: string | undefined): Promise<StudySources> {
+async function studyOf(folder: string, given: string | undefined): Promise<StudyToShare> {
   const manifest = readManifest(folder)
   const { study, command } = manifest
   const argument = /^meanwhile (?:sweep|extend|merge|best) ([^\s'-]\S*)/.exec(command)?.[1]
@@ -250,7 +285,7 @@ async function studyOf(folder: string, given: string | undefined): Promise<Study
   if (name === undefined) {
     throw new Error(`There is no study file for "${candidates.join('" or "')}". Specify it with: --study <file>`)
   }
-  const sources = await sourcesOf(name, study.set)
+  const sources = await studyToShare(name, study.set)
   const { file } = sources.study
   const changed = changesSince(sources.study, folder, true)
   if (changed.length > 0) {
@@ -258,6 +293,7 @@ async function studyOf(folder: string, given: string | undefined): Promise<Study
       `${file} does not match these results: it differs in ${list(changed)}. Run it again, or specify the right file with --study <file>.`,
     )
   }
+  refuseOpenValues(sources.study, folder)
   return sources
 }
 

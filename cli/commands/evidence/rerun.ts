@@ -5,10 +5,10 @@ import type { Command } from '../../options/command.ts'
 import { outputFile } from '../../options/options.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
 import { exitCodes, note, printCsv } from '../../terminal/terminal.ts'
-import { withTrust } from './trust.ts'
 
 export function addRerun(program: Command): void {
-  withTrust(program.command('rerun'))
+  program
+    .command('rerun')
     .argument('<run>', 'run id (first column of runs.csv), or a prefix of it')
     .description('repeat one run of a study, print its CSV row and check that it matches the saved row')
     .option('--results <folder...>', 'folders to search for the run', ['results'])
@@ -24,7 +24,9 @@ export function addRerun(program: Command): void {
 
 async function rerun(id: string, options: { results: string[]; trace?: string }): Promise<void> {
   const { findRun } = await import('../../../experiments/run/store/find-run.ts')
+  const { privateInputsOf, requireInputs } = await import('../../../experiments/run/store/private-inputs.ts')
   const run = await findRun(id, options.results)
+  requireInputs(privateInputsOf([run.spec.parameters], run.model.program, run.model.parameters))
   await noteCodeChange(run)
   const record = await repeatRun(run, options.trace)
   const { runsText } = await import('../../../analysis/csv/runs-text.ts')

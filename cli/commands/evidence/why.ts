@@ -3,14 +3,14 @@ import type { Command } from '../../options/command.ts'
 import { table } from '../../terminal/table.ts'
 import { print } from '../../terminal/terminal.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'
-import { withTrust } from './trust.ts'
 
 interface WhyOptions {
   results?: string | string[]
 }
 
 export function addWhy(program: Command): void {
-  withTrust(program.command('why'))
+  program
+    .command('why')
     .argument('<study|run>', 'study file, bundled study or run id')
     .description('show which runs a sweep would have to recompute and why, or whether one saved run is up to date')
     .option(

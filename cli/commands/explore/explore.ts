@@ -11,7 +11,6 @@ import type { Command } from '../../options/command.ts'
 import { outputFolder, runCount } from '../../options/options.ts'
 import { print, warn } from '../../terminal/terminal.ts'
 import type { RunOptions } from './find-shown.ts'
-import { withTrust } from '../evidence/trust.ts'
 
 interface ExploreOptions extends RunOptions {
   readonly port?: string
@@ -21,7 +20,8 @@ interface ExploreOptions extends RunOptions {
 }
 
 export function addExplore(program: Command): void {
-  withTrust(program.command('explore'))
+  program
+    .command('explore')
     .argument(
       '[study]',
       'bundled study, study file, your own model, results folder, or link copied from the explorer (default: the home page)',

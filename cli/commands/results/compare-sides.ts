@@ -173,7 +173,9 @@ async function runUserRevision({ side, root, file, overrides, scratch, results, 
       set: description.set,
     }) !== undefined
   note(`Running ${path} ${isCommit ? `at ${side}` : 'in the working tree'} ...`)
-  await runStudyIn(packageRoot, sideFile, results, jobs, [...settingWords(overrides), ...(isOther ? ['--fresh'] : [])])
+  // The study was loaded above, so its code has the consent that it needs.
+  const options = [...settingWords(overrides), '--trust', ...(isOther ? ['--fresh'] : [])]
+  await runStudyIn(packageRoot, sideFile, results, jobs, options)
 }
 
 /** Compiles and runs a revision of Meanwhile. One that lacks the study runs the present file. */

@@ -7,7 +7,6 @@ import type { Command } from '../../options/command.ts'
 import { note } from '../../terminal/terminal.ts'
 import { openResults } from './open-results.ts'
 import type { Results } from '../../../analysis/manifest.ts'
-import { withTrust } from '../evidence/trust.ts'
 
 interface ExportOptions {
   long?: boolean
@@ -21,7 +20,8 @@ interface ExportOptions {
 export function addExport(program: Command): void {
   const ofRuns = ['long', 'dat', 'parquet']
   const long = 'write long-format CSV, one row per run and metric: factors, metric, unit, value'
-  withTrust(program.command('export'))
+  program
+    .command('export')
     .argument('<results>', 'results folder, or the study whose results are in results/<study>')
     .description('export the runs of a results folder as long-format CSV, gnuplot data or Parquet, or their requests')
     .addOption(new Option('--long', long).conflicts(['dat', 'parquet']))

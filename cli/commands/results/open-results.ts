@@ -6,12 +6,13 @@
  * @module
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
-import { dirname, join, relative, resolve } from 'node:path'
+import { join, relative } from 'node:path'
 import { list } from '../../../analysis/words.ts'
 import { packageVersion } from '../../../models/framework/package-root.ts'
 import { commandLine, settingWords } from '../../../analysis/command-line.ts'
 import type { Results } from '../../../analysis/manifest.ts'
 import { beginsWith, holdsResults } from '../../../analysis/own-files.ts'
+import { packOf } from '../../../analysis/pack/consent.ts'
 import { paperFile } from '../../../analysis/pack/layout.ts'
 import type { StudyFile } from '../../../experiments/study/files/bundled.ts'
 import { parseQuantity } from '../../../models/framework/values/quantity.ts'
@@ -43,13 +44,11 @@ export async function resultsFolder(given: string): Promise<string> {
 
 /** @throws for a study without results: its own mistake, which may be why, or else how to get them */
 export async function refuseUnswept({ name, file }: StudyFile, folder: string, sweep: string): Promise<never> {
-  const { packOfResults } = await import('../../../analysis/pack/consent.ts')
-  // To read the study of a pack would run its code.
-  for (let above = resolve(file); above !== dirname(above); above = dirname(above)) {
-    const results = join(dirname(above), 'results')
-    if (packOfResults(results) !== undefined)
-      throw new Error(`${file} is part of a pack. Give the folder of its results instead: ${relative('.', results)}`)
-  }
+  const pack = packOf(file)
+  if (pack !== undefined)
+    throw new Error(
+      `${file} is part of a pack. Give the folder of its results instead: ${relative('.', join(pack, 'results'))}`,
+    )
   await (await import('../../../experiments/study/files/load-study.ts')).loadWholeStudy(file)
   throw new Error(`No results of ${name} in ${folder}. Produce them with: ${sweep}`)
 }
@@ -112,8 +111,8 @@ export async function studyBehind(
   { folder, manifest }: Pick<Results, 'folder' | 'manifest'>,
 ): Promise<string | undefined> {
   if (given !== folder) return given
-  // Reading the study of a pack would run its code.
-  if ((await import('../../../analysis/pack/consent.ts')).packOfResults(folder) !== undefined) return undefined
+  // The results of a pack can be read without consent to the code of its study.
+  if (packOf(folder) !== undefined) return undefined
   const file = (await import('../study/own-folder.ts')).studyFileOf(folder, manifest)
   if (file === undefined || !existsSync(file)) return undefined
   const { findStudy } = await import('../../../experiments/study/files/bundled.ts')

@@ -2,7 +2,7 @@ import { many } from '../../../analysis/words.ts'
 import { readQuestion } from '../../../experiments/questions/cheapest/read-question.ts'
 import { designsFile, savedSearch } from '../../../experiments/questions/cheapest/saved-search.ts'
 import { assignments } from '../../options/assignments.ts'
-import { type ExecutorChoice, makeExecutor } from '../../options/executor-options.ts'
+import { type ExecutorChoice, makeExecutor, withIncluded } from '../../options/executor-options.ts'
 import { warnOfFailureKinds } from '../../options/options.ts'
 import { withinBudget } from '../../options/search-options.ts'
 import { attended } from '../../terminal/attended.ts'
@@ -37,10 +37,14 @@ export async function cheapest(name: string, options: CheapestOptions): Promise<
   const question = await readQuestion(name, { ...options, set, vary, run: { seed, replications, warmUp, horizon } })
   const { study } = question
   const out = options.out ?? ownFolder(study)
-  const executor = attended(await makeExecutor(options, out, study.description.limits), study.name, {
-    isSearch: true,
-    expectsOverload: true,
-  })
+  const executor = attended(
+    await makeExecutor(await withIncluded(options, [study]), out, study.description.limits),
+    study.name,
+    {
+      isSearch: true,
+      expectsOverload: true,
+    },
+  )
   const found = await withinBudget({ budget: study.rules.budget, folder: out, json: options.json }, async (signal) => {
     const saved = await savedSearch(question, { out, executor, signal, fresh, reuse, sameCode, notice: note })
     if (saved.missing > 0) signal.throwIfAborted()

@@ -1,7 +1,7 @@
 import type { Executor } from '../../../experiments/run/executor/executor.ts'
 import { sweep, type SweepOptions, type SweepResult } from '../../../experiments/run/sweep/sweep.ts'
 import type { AllocatedStudy } from '../../../experiments/run/precision/sampler.ts'
-import { type ExecutorChoice, makeExecutor } from '../../options/executor-options.ts'
+import { type ExecutorChoice, makeExecutor, withIncluded } from '../../options/executor-options.ts'
 import { attended } from '../../terminal/attended.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { givenCommand } from '../../terminal/shell.ts'
@@ -17,11 +17,12 @@ import type { VariantOptions } from '../../../experiments/run/sweep/sweep-varian
 export async function runSweep(
   study: AllocatedStudy | VariantStudy<AllocatedStudy>,
   out: string,
-  options: ExecutorChoice &
+  asked: ExecutorChoice &
     Partial<Pick<VariantOptions, 'again' | 'command' | 'automatic'>> &
     Pick<SweepOptions, 'leastDetail'>,
   given?: Executor,
 ): Promise<SweepResult> {
+  const options = await withIncluded(asked, [study])
   const { command = givenCommand() } = options
   if ('variants' in study) {
     const { sweepVariants } = await import('../../../experiments/run/sweep/sweep-variants.ts')

@@ -9,7 +9,7 @@ import { refuseMistakesOfStudy } from '../../../experiments/study/factors/stated
 import { loadWholeStudy } from '../../../experiments/study/files/load-study.ts'
 import { checkPanels, readPaperFile } from '../../../experiments/study/files/paper-file.ts'
 import { packageVersion } from '../../../models/framework/package-root.ts'
-import { withoutCredentials } from '../../../runtime/box/hidden-values.ts'
+import { withHiddenVariables } from '../../../runtime/box/hidden-values.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { exitCodes, print, stop, warn } from '../../terminal/terminal.ts'
 import { ownFolder } from './own-folder.ts'
@@ -46,7 +46,7 @@ export async function sweepPaper(
   let isComplete = true
   for (const study of listed) {
     // Other commands find the file of a study by the command in its manifest.
-    const options = [...settingWords(withoutCredentials(set)), ...(out === undefined ? [] : ['--out', study.folder])]
+    const options = [...settingWords(withHiddenVariables(set)), ...(out === undefined ? [] : ['--out', study.folder])]
     const command = commandLine(['meanwhile', 'sweep', study.given, ...options])
     isComplete = (await sweepOne(study.given, { out: study.folder, command })) && isComplete
     if (process.exitCode === exitCodes.interrupted) return

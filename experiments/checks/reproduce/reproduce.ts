@@ -4,7 +4,7 @@
  * It only reads the results folder, and rejects real runs.
  *
  * The other files gather what a pack needs on another machine: the study's files (`study-sources.ts`), what it uses of
- * its data (`used-data.ts`), its environment variables (`pack-variables.ts`), Meanwhile itself (`own-package.ts`), and an
+ * its data (`used-data.ts`), its text without the private values (`packed-text.ts`), Meanwhile itself (`own-package.ts`), and an
  * estimate of the time (`run-cost.ts`).
  * @module
  */
@@ -21,7 +21,7 @@ import type { Quantity, RunRecord, StudyDescription, Variant } from '../../../an
 import { packageVersion } from '../../../models/framework/package-root.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import { type Executor, recordsOf } from '../../run/executor/executor.ts'
-import { modelOfResults } from '../../run/store/input-files.ts'
+import { modelOfResults, privateInputsOfResults } from '../../run/store/input-files.ts'
 import { recordedPoints, recordedRuns, runsOfRows } from '../../run/store/recorded-runs.ts'
 import { savedTables } from '../../run/store/tables-of-study.ts'
 import { runCodeHash } from '../../run/store/code-hash.ts'
@@ -34,9 +34,7 @@ import type { DesignPoint } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import { withRatioTerms } from '../../study/metrics/derived-metrics.ts'
 import { joinedRuns, joinedSummary, variantAt } from '../../../analysis/variants.ts'
-import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
-import { missingText } from '../../../runtime/box/hidden-values.ts'
-import { hiddenOfRuns, manifestsOf } from './pack-variables.ts'
+import { requireInputs } from '../../run/store/private-inputs.ts'
 import { summaryText } from '../../../analysis/csv/summary-text.ts'
 
 /** The outcome of reproducing a results folder. */
@@ -108,15 +106,22 @@ export async function reproduce(results: string, options: ReproduceOptions): Pro
   return { results, manifest, ...again, charts, reproduced }
 }
 
+/** The manifests with runs, by their folders in the results: those of the variants, or the only one. */
+export function manifestsOf(results: string, manifest = readManifest(results)): (readonly [string, Manifest])[] {
+  return (
+    manifest.study.variants?.map(({ folder }) => [folder, readManifest(join(results, folder))]) ?? [['.', manifest]]
+  )
+}
+
 /**
  * Loads the models of some results, before any of their runs.
- * @throws if the user does not consent to the code of a pack, or a value of an environment variable is missing
+ * @throws if the user does not consent to the code of a pack, or a private input is missing
  */
 export async function checkRunnable(results: string, manifest: Manifest): Promise<void> {
-  const all = manifestsOf(results, manifest)
-  for (const [folder, one] of all) await modelOfResults(join(results, folder), one)
-  const missing = all.flatMap(([, one]) => hiddenOfRuns(one)).filter((hidden) => textOfValue(hidden) === undefined)
-  if (missing.length > 0) throw new Error(missingText([...new Set(missing)]))
+  const inputs = []
+  for (const [folder, one] of manifestsOf(results, manifest))
+    inputs.push(...privateInputsOfResults(one, await modelOfResults(join(results, folder), one)))
+  requireInputs(inputs)
 }
 
 type Redone = Pick<Reproduction, 'runs' | 'rerun' | 'equal' | 'newlyFailed' | 'different' | 'summary'>

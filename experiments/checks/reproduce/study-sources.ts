@@ -9,9 +9,10 @@ import { packageRoot, studiesRoot } from '../../../models/framework/package-root
 import { studiesFolder } from '../../../analysis/pack/layout.ts'
 import { type Extracts, extractsFile } from '../../study/files/extracts.ts'
 import { openStudy } from '../../study/files/load-study.ts'
-import { isSecretFile } from '../../study/system/code-env.ts'
-import { credentialsOf, moduleForPack, yamlForPack } from './pack-variables.ts'
-import { describeExtracts, usedData } from './used-data.ts'
+import { isUserData } from '../../../runtime/bundle/bundle.ts'
+import { fileItem, type PrivateItem, privateItemsOf, type Sharing } from '../../run/store/sharing.ts'
+import { packedDesign, packedManifest, packedStudy } from './packed-text.ts'
+import { describeExtracts, type UsedData, usedData } from './used-data.ts'
 import { isModule } from '../../study/files/module.ts'
 import type { Study } from '../../study/study.ts'
 import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
@@ -29,16 +30,32 @@ export interface StudySources {
   readonly root: string
   /** Path of the study file in the pack. */
   readonly name: string
-  /** The study and its code without credentials, and what it uses of its data. */
+  /** The study and its code, what it uses of its data, and the files that the user has named. */
   readonly files: ReadonlyMap<string, Uint8Array>
   /** Paths in the pack, with what they are. */
   readonly contents: readonly (readonly [path: string, what: string])[]
   /** What it has of the user's files besides the study, a phrase for each. */
   readonly taken: readonly string[]
-  /** The hidden values whose texts it leaves out. */
-  readonly credentials: readonly string[]
   /** Files that the study names by a path which is there on this machine alone. */
   readonly unreachable: readonly string[]
+}
+
+/** A study that has been read for a pack, before the user has said what else may go into it. */
+export interface StudyToShare {
+  readonly study: Study | VariantStudy
+  readonly items: readonly PrivateItem[]
+  sources(sharing: Sharing): StudySources
+}
+
+/** What reading a study has found. Paths are absolute. */
+interface Gathered extends UsedData {
+  /** The text of the study file, and the same with the names of this release. */
+  readonly stored: string
+  readonly written: string
+  /** The other files that it reads, apart from those that it has extracts of. */
+  readonly others: readonly string[]
+  readonly designs: readonly string[]
+  readonly set: Settings
 }
 
 /**
@@ -46,23 +63,50 @@ export interface StudySources {
  * what these import.
  * @param set what `sweep --set` gave to parameters
  */
-export async function sourcesOf(given: string, set: Settings = {}): Promise<StudySources> {
+export async function studyToShare(given: string, set: Settings = {}): Promise<StudyToShare> {
   const read = new Set<string>()
   const opened = await openStudy(given, read)
-  const { study, extracts, whole } = await usedData(opened, set)
-  // Only compiling a JavaScript study reveals its imports.
-  if (isModule(study.file)) await compileModule(resolve(study.file), { inPlace: true, read })
+  const data = await usedData(opened, set)
+  const { study } = data
   const studyFile = resolve(study.file)
-  const folder = folderOfStudy(studyFile)
-  const stored = textOfFile(readFileSync(studyFile), (_, problem) => new Error(problem))
+  // Only compiling a JavaScript study reveals its imports.
+  const ofModule = new Set<string>()
+  if (isModule(studyFile)) await compileModule(studyFile, { inPlace: true, read: ofModule })
+  const stored = textOf(studyFile)
   // A pack has no `origin.json` to state a format.
   const written = isOlderOrigin(originOf(studyFile))
     ? studyText(opened.source.content as Record<string, unknown>)
     : stored
+  const all = new Set([...read, ...ofModule, ...data.whole])
+  const others = [...all].sort().filter((file) => file !== studyFile && existsSync(file))
+  const designs = studiesIn(study).flatMap(designFileOf)
+  const modules = [...ofModule].filter((file) => !isUserData(file))
+  const items = [
+    ...privateItemsOf(study).map((item) => heldInModules(item, modules)),
+    ...others.filter((file) => isUserData(file) && !designs.includes(file)).map(fileItem),
+  ]
+  return { study, items, sources: (sharing) => sourcesOf({ ...data, stored, written, others, designs, set }, sharing) }
+}
+
+function designFileOf({ study: { content, design, file } }: { readonly study: Study }): string[] {
+  if (design.kind !== 'file') return []
+  const path = typeof content.design === 'string' ? content.design.trim() : (content.design as { file: string }).file
+  return [resolve(folderOfStudy(file), path)]
+}
+
+/** A study in TypeScript is shared as it is written, so a value that it spells out cannot stay behind. */
+function heldInModules(item: PrivateItem, modules: readonly string[]): PrivateItem {
+  if (!item.text) return item
+  const literal = new RegExp(`(?<![\\w.])${RegExp.escape(item.text)}(?![\\w.])`)
+  const module = modules.find((file) => literal.test(textOf(file)))
+  return module === undefined ? item : { ...item, heldIn: `written in ${relative('.', module)}` }
+}
+
+function sourcesOf(gathered: Gathered, sharing: Sharing): StudySources {
+  const { study, extracts, stored, written, others, designs, set } = gathered
+  const studyFile = resolve(study.file)
+  const folder = folderOfStudy(studyFile)
   const text = [written, ...Object.values(set)].join('\n')
-  const others = [...new Set([...read, ...whole])]
-    .sort()
-    .filter((file) => file !== studyFile && existsSync(file) && !isSecretFile(relative(folder, file)))
   const unreachable = others.filter((file) => isAbsolute(file) && text.includes(file))
   const reached = others.filter((file) => !unreachable.includes(file))
   const project = sourceRootOf(folder)
@@ -71,24 +115,21 @@ export async function sourcesOf(given: string, set: Settings = {}): Promise<Stud
   const root = commonFolder([...named, folder, ...reached.map((file) => dirname(file))])
   const inPack = (file: string): string => relative(root, file).split(sep).join('/')
   const name = inPack(join(folder, `study${extname(studyFile)}`))
-  const credentials = credentialsOf(study)
-  const packed = (file: string): Uint8Array => {
-    const isOfModule = isModule(studyFile) && isModule(file)
-    if (file !== studyFile && !isOfModule) return bytesOf(file)
-    const before = file === studyFile ? stored : readFileSync(file, 'utf8')
-    const after = isOfModule ? moduleForPack(before, credentials) : yamlForPack(written)
-    return after === before ? bytesOf(file) : strToU8(after)
-  }
-  const files = new Map([[name, packed(studyFile)], ...reached.map((file) => [inPack(file), packed(file)] as const)])
-  const contents = reached.map((file): readonly [string, string] => [inPack(file), 'read by the study'])
+  const shared = reached.filter((file) => sharing.withheld.every((item) => item.file !== file))
+  const isDesign = (file: string): boolean => designs.includes(file)
+  const packed = isModule(studyFile) ? stored : packedStudy(written, study, sharing)
+  const files = new Map([[name, packed === stored ? bytesOf(studyFile) : strToU8(packed)]])
+  for (const file of shared)
+    files.set(inPack(file), isDesign(file) ? strToU8(packedDesign(textOf(file))) : bytesOf(file))
+  const contents = shared.map((file): readonly [string, string] => [inPack(file), 'read by the study'])
   const extracted = extracts === undefined ? [] : describeExtracts(extracts)
-  const taken = [...reached.map((file) => `${inPack(file)}, whole`), ...extracted]
+  const taken = [...shared.map((file) => `${inPack(file)}, ${isDesign(file) ? 'its table' : 'whole'}`), ...extracted]
   if (extracts !== undefined) {
     const path = inPack(join(folder, extractsFile))
     files.set(path, strToU8(`${JSON.stringify(extracts)}\n`))
     contents.push([path, `in place of the data files: ${extracted.join('; ')}`])
   }
-  return { study, root, name, files, contents, taken, credentials, unreachable }
+  return { study, root, name, files, contents, taken, unreachable }
 }
 
 /**
@@ -146,7 +187,8 @@ function aroundModel({ model, file }: Study): Surroundings {
   const contents: (readonly [string, string])[] = []
   const add = (path: string, what?: string): void => {
     if (!existsSync(join(root, path))) return
-    const bytes = bytesOf(join(root, path))
+    const whole = bytesOf(join(root, path))
+    const bytes = isOwn && path === 'package.json' ? strToU8(packedManifest(textOf(join(root, path)))) : whole
     // The address of a private package may have a login.
     const withoutLogins = (): Uint8Array => strToU8(strFromU8(bytes).replaceAll(/(?<=https?:\/\/)[^\s"/@]+@/g, ''))
     files.set(path.split(sep).join('/'), path.startsWith('package') ? withoutLogins() : bytes)
@@ -192,3 +234,5 @@ function commonFolder([first = '.', ...others]: readonly string[]): string {
 }
 
 const bytesOf = (file: string): Uint8Array => new Uint8Array(readFileSync(file))
+
+const textOf = (file: string): string => textOfFile(readFileSync(file), (_, problem) => new Error(problem))

@@ -3,6 +3,7 @@ import { isBuiltin } from 'node:module'
 import { dirname, isAbsolute, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { BuildOptions, Message, Metafile, Plugin } from 'esbuild'
+import { requireConsent } from '../../../analysis/pack/consent.ts'
 import { withSourceExcerpt } from '../../../analysis/source-excerpt.ts'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
 import { noteInput } from '../../../analysis/write-guard.ts'
@@ -10,6 +11,7 @@ import { keepSources, ownCopy } from '../../../models/framework/user-code/import
 import { silencedVariable } from '../../../models/framework/model/program.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
 import { mendUsing } from '../../../runtime/bundle/mend-using.ts'
+import { noteCompiled } from './compiled-data.ts'
 import { cachedCompile, type Compiled } from './program-cache.ts'
 
 /** Collects the absolute paths of the user's files that are read, for callers that must copy them. */
@@ -60,10 +62,13 @@ interface CompileOptions {
  * @param options.build settings of esbuild in place of the usual ones
  * @param options.explain better words for an error of esbuild, if there are any. The first such error is shown alone
  * @throws {ModuleFileError} when it does not compile
+ * @throws if one of the files is in a pack, and the user does not consent
  */
 export async function compileModule(file: string, options: CompileOptions = {}): Promise<string> {
   const inputs = [options.inPlace, options.text, options.build]
   const { text, files } = await cachedCompile(file, inputs, () => compile(file, options))
+  const paths = files.map((input) => resolve(dirname(file), input))
+  await requireConsent(paths)
   const sources: Record<string, string> = {}
   for (const input of files.filter((one) => !/[\\/]node_modules[\\/]/.test(`/${one}`))) {
     const path = resolve(dirname(file), input)
@@ -73,6 +78,7 @@ export async function compileModule(file: string, options: CompileOptions = {}):
   }
   const program = mendUsing(text) + silencedLines(sources)
   keepSources(program, sources, dirname(file))
+  noteCompiled(program, paths)
   return program
 }
 

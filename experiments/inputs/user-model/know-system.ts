@@ -27,7 +27,7 @@ export async function loadPart(file: string, read?: FilesRead): Promise<PartKind
  * @param parts the files that define the user's own kinds of parts
  * @param boxes the parts that run the user's application code
  * @param sources hashes of the user's files that the boxes are made of, by path. They are written into the program as
- *   `sourcesOfCode`, from which `run/store/code-hash.ts` tells which file has changed
+ *   `sourcesOfCode`
  */
 export async function programOfSystem(
   system: System,

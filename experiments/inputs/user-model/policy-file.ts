@@ -16,6 +16,7 @@ import type { Model, PlainValue } from '../../../models/framework/model/definiti
 import { hooks } from '../../../runtime/bundle/bundle.ts'
 import { patience, Watchdog } from '../../../runtime/node/watchdog.ts'
 import { compileModule, type FilesRead } from './compile.ts'
+import { noteCompiled } from './compiled-data.ts'
 import { lineAndCall } from './show-error.ts'
 
 /** Globals that would make a run depend on more than its seed, as parameters with defaults. */
@@ -38,8 +39,9 @@ export async function compilePolicy(file: string, read?: FilesRead): Promise<Pol
   if (!existsSync(file) || !statSync(file).isFile())
     throw new Error(`there is no policy file "${relative(process.cwd(), file)}"`)
   const { withGuardedLoops } = await import('../../../runtime/bundle/guard-loops.ts')
+  const compiled = new Set<string>()
   const body = await compileModule(file, {
-    read,
+    read: compiled,
     explain,
     build: {
       format: 'cjs',
@@ -57,6 +59,8 @@ export async function compilePolicy(file: string, read?: FilesRead): Promise<Pol
   const imports = imported.map((path, i) => `import * as __meanwhile${i} from ${path}\n`).join('')
   const table = imported.map((path, i) => `${path}: __meanwhile${i}`).join(', ')
   const text = `${withGuardedLoops(body)}${imports}const __meanwhileGlobal = globalThis\nconst require = (path) => ({ ${table} })[path]\n`
+  for (const path of compiled) read?.add(path)
+  noteCompiled(text, compiled)
   return await importPolicy(fileValue({ name: basename(file), text }))
 }
 

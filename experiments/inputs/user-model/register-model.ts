@@ -3,7 +3,8 @@
  *
  * This file resolves a name or path to a model. `compile.ts` bundles a file and its imports into one module, the
  * model's program, which travels with its runs. `know-system.ts` loads parts, and makes the program of a system.
- * `policy-file.ts` loads policies, and `type-errors.ts` checks types. `program-cache.ts` keeps unchanged programs.
+ * `policy-file.ts` loads policies, and `type-errors.ts` checks types. `program-cache.ts` keeps unchanged programs,
+ * and `compiled-data.ts` records the data files in each.
  * A user's model cannot take the name of a bundled one.
  * @module
  */

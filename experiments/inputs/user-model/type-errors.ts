@@ -6,6 +6,7 @@ import { execFile } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join, parse, relative, resolve } from 'node:path'
 import { CacheRecord } from '../../../analysis/cache-record.ts'
+import { requireConsent } from '../../../analysis/pack/consent.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { allAbove, distRoot, packageRoot, packageVersion } from '../../../models/framework/package-root.ts'
 import { sourceRootOf } from './register-model.ts'
@@ -43,6 +44,7 @@ export async function typeErrors(
   const isOnlyOurs =
     manifest === join(packageRoot, 'node_modules/typescript/package.json') && sourceRootOf(folder) !== packageRoot
   if (manifest === undefined || isOnlyOurs) return []
+  await requireConsent([manifest])
   const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { version: string }
   // The types of Meanwhile need `NoInfer`, which came with 5.4. Earlier versions would find errors in right programs.
   if (version.localeCompare('5.4', 'en', { numeric: true }) < 0) return []

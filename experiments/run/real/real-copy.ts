@@ -14,7 +14,6 @@ import type { CodeProcess } from '../../../runtime/node/code-process.ts'
 import { environmentOf } from '../../../runtime/node/node-process.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'
 import type { CodeBundle } from '../../../runtime/bundle/bundle.ts'
-import { filesHere } from '../../../runtime/node/resolver.ts'
 import { compiledRoot } from '../../../models/framework/package-root.ts'
 import { Bridge } from './bridge.ts'
 import { type FromChild, loopback, type ChildCall, type CallResult, type ToChild, unpacked } from './messages.ts'
@@ -70,8 +69,7 @@ export class RealCopy implements Serving {
   private async live(ended: Promise<void>): Promise<void> {
     const { host, bridge, answers, setting } = this
     if (host.isOver) return
-    const { env } = setting
-    const bundle = { ...setting.bundle, files: filesHere(setting.bundle) }
+    const { env, bundle } = setting
     const outgoing = { hosts: new Hosts(host, setting), answers }
     const server = createServer({ allowHalfOpen: true }, (socket) =>
       host.isOver ? socket.destroy() : bridge.accept(socket, outgoing),

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { Modules, syntaxHash } from '../../../models/framework/catalogue/modules.ts'
 import { ownCopy } from '../../../models/framework/user-code/import-program.ts'
 import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
-import { systemEntry } from '../../../models/framework/parameters/programs.ts'
+import { sourcesOfCode, systemEntry } from '../../../models/framework/parameters/programs.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { compiledRoot } from '../../../models/framework/package-root.ts'
@@ -31,7 +31,7 @@ let modules: Modules | undefined
 export function runCode({ model, program }: OfModel): RunCode {
   const cached = known.get(program ?? model)
   if (cached !== undefined) return cached
-  const code = program === undefined ? codeOfBundled(model) : codeOfProgram(textOfValue(program)!)
+  const code = program === undefined ? codeOfBundled(model) : codeOfProgram(program)
   known.set(program ?? model, code)
   return code
 }
@@ -53,9 +53,10 @@ export const entriesOfPrograms = {
 const bundledModel = new RegExp(`"${ownCopy}/(models/[^"]+)"`, 'g')
 
 /** A model from outside, and what it may use of the package: everything that it can import. */
-function codeOfProgram(program: string): RunCode {
+function codeOfProgram(value: string): RunCode {
+  const program = textOfValue(value)!
   const usesParts = program.includes(`"${ownCopy}/parts"`)
-  const sources = sourcesOfCode(program)
+  const sources = sourcesOfCode(value)
   const { always, withParts, withNodes, withCode } = entriesOfPrograms
   const bundled = Array.from(program.matchAll(bundledModel), ([, folder]) => `${folder}/model.js`)
   const { parts } = codeOf([
@@ -79,12 +80,6 @@ function modulesOf(program: string): Record<string, string> {
     if (!path.endsWith(`/${systemEntry}`)) hashes[path] = shortHash(`${hashes[path]}${pieces[i + 1]}`, 16)
   }
   return hashes
-}
-
-/** Hashes of the user's files that the boxes of code in a program are made of, by `./path`; undefined if it has no such box. */
-function sourcesOfCode(program: string): Record<string, string> | undefined {
-  const listed = /^(?:export const|var) sourcesOfCode = "([^"]*)"/m.exec(program)?.[1]
-  return listed === undefined ? undefined : Object.fromEntries(new URLSearchParams(listed))
 }
 
 export function runCodeHash(model: string, program?: string): string {

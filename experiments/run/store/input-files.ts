@@ -8,11 +8,11 @@ import { contentsOf, piecesOf, takeFiles, textOfValue } from '../../../models/fr
 import { filesOfRun, modelOfProgram, plainSystemIn } from '../../../models/framework/parameters/programs.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
-import { isBundled, loadModel } from '../../../models/framework/catalogue/registry.ts'
+import { loadModel } from '../../../models/framework/catalogue/registry.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import { decidedByFile } from '../../../models/framework/model/policy/policy.ts'
 import { unused } from '../../../models/framework/model/with-policies.ts'
-import { hiddenIn, isHidden, takeFromEnvironment } from '../../../runtime/box/hidden-values.ts'
+import { isHidden } from '../../../runtime/box/hidden-values.ts'
 import { originsFile, originsText, recallHidden } from '../../study/files/hidden-origins.ts'
 import { requireConsent } from '../../../analysis/pack/consent.ts'
 import type { DesignPoint } from '../../study/design/plan.ts'
@@ -20,6 +20,8 @@ import { withFreeFactors } from '../../study/factors/free-factors.ts'
 import { withPoliciesOfRuns } from '../../inputs/user-model/policy-file.ts'
 import { registerModel } from '../../inputs/user-model/register-model.ts'
 import { withFieldsOf } from '../../../models/framework/model/fields.ts'
+import type { ParameterValues } from '../../../models/framework/parameters/parameter.ts'
+import { type PrivateInput, privateInputsOf, takeAnyInputs } from './private-inputs.ts'
 import { refuseOlderLimits, upgradedProgram } from '../../../analysis/upgrade/sources.ts'
 
 /** Folder in results that keeps the files that parameters named, and a model from outside, so that every row can be made again. */
@@ -76,21 +78,32 @@ export function savedProgram(results: string, model: string): string | undefined
  */
 export async function modelOfResults(results: string, of: Manifest | RunRecord): Promise<Model> {
   const { model: name, free } = 'design' in of ? of.study : of
-  const runs = 'design' in of ? [of.design.fixed ?? {}, ...Object.values(of.design.derived ?? {})] : [of.parameters]
+  const runs = 'design' in of ? storedValuesOf(of) : [of.parameters]
   const folder = join(results, inputsFolder)
-  const values = existsSync(folder) ? readdirSync(folder) : []
-  takeFiles(Object.fromEntries(values.map((value) => [value, savedInput(folder, value)])))
+  const saved = existsSync(folder) ? readdirSync(folder) : []
+  takeFiles(Object.fromEntries(saved.map((value) => [value, savedInput(folder, value)])))
   const program = savedProgram(results, name)
   if (program !== undefined) refuseOlderLimits(results, textOfValue(program)!)
   const policies = runs
     .flatMap(Object.entries)
     .flatMap(([key, value]) => (decidedByFile(key) && value !== unused ? String(value) : []))
-  const isOwn = program === undefined ? !isBundled(name) : plainSystemIn(textOfValue(program)!) === undefined
-  if (isOwn || policies.length > 0) await requireConsent(results, [...(isOwn ? [program ?? name] : []), ...policies])
+  const hasCode = program !== undefined && plainSystemIn(textOfValue(program)!) === undefined
+  await requireConsent([...(hasCode ? [program] : []), ...policies].map((value) => join(folder, basename(value))))
   await recallHidden(results, async (file) => (await import('../../study/files/load-study.ts')).loadWholeStudy(file))
-  for (const hidden of hiddenIn(JSON.stringify(runs))) takeFromEnvironment(hidden)
   const model = program === undefined ? (await registerModel(name)).model : await loadModel(name, program)
-  const factors = 'design' in of ? of.study.factors : []
-  const levels = factors.flatMap((factor) => factor.levels.map((level) => ({ [factor.name]: level })))
-  return withFieldsOf(withFreeFactors(await withPoliciesOfRuns(model, runs), free), [...runs, ...levels])
+  const values = 'design' in of ? [...runs, ...levelsOf(of)] : runs
+  takeAnyInputs(privateInputsOf(values, model.program, model.parameters))
+  return withFieldsOf(withFreeFactors(await withPoliciesOfRuns(model, runs), free), values)
 }
+
+const storedValuesOf = ({ design }: Manifest): ParameterValues[] => [
+  design.fixed ?? {},
+  ...Object.values(design.derived ?? {}),
+]
+
+const levelsOf = ({ study }: Manifest): ParameterValues[] =>
+  study.factors.flatMap(({ name, levels }) => levels.map((level) => ({ [name]: level })))
+
+/** The private inputs that the runs of some results need. */
+export const privateInputsOfResults = (manifest: Manifest, model: Model): PrivateInput[] =>
+  privateInputsOf([...storedValuesOf(manifest), ...levelsOf(manifest)], model.program, model.parameters)

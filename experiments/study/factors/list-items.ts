@@ -1,5 +1,5 @@
 /** The items of a list in one line. It needs no parser of YAML, which the explorer would load with it. */
-import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'
+import { type PlainValue, plainValue } from '../../../models/framework/parameters/parameter.ts'
 
 /** Splits a list at the commas that are outside brackets and quotes. */
 export function itemsOf(text: string): string[] {
@@ -16,9 +16,3 @@ export function itemsOf(text: string): string[] {
 
 /** An item of a list as its level. Quotes protect the commas within one level. */
 export const levelOf = (item: string): PlainValue => /^(["'])(.*)\1$/s.exec(item)?.[2] ?? plainValue(item)
-
-/** A text as the number or the truth value that it spells exactly, if any, so that a study file needs no quotes. */
-export function plainValue(text: string): PlainValue {
-  if (text === 'true' || text === 'false') return text === 'true'
-  return Number.isFinite(Number(text)) && String(Number(text)) === text ? Number(text) : text
-}

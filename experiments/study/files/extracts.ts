@@ -5,7 +5,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fromJson } from '../../../analysis/json.ts'
-import { timeCells } from '../../../models/framework/parameters/data/cells.ts'
+import { type Cell, timeCells } from '../../../models/framework/parameters/data/cells.ts'
+import { labelOf } from '../../../models/framework/parameters/data/class-column.ts'
 import {
   type Column,
   type FileReader,
@@ -43,15 +44,17 @@ const requestText = ([, name, base, areArrivals = false, unit]: ColumnRequest): 
 
 export function extractOf(request: ColumnRequest, column: Column): ColumnExtract {
   const { name, header, line, areArrivals = false, unitWarning, seconds } = column
+  const [path, , base] = request
+  const usedText = (cell: Cell): string => (base === 'text' ? labelOf(cell) : cell.text)
   return {
-    path: request[0],
+    path,
     request: requestText(request),
     name,
     header,
     line,
     areArrivals,
     ...(unitWarning !== undefined && { unitWarning }),
-    texts: seconds === undefined ? Array.from(column.cells, ({ text }) => text) : [],
+    texts: seconds === undefined ? Array.from(column.cells, usedText) : [],
     lines: Array.from(column.cells, (cell) => cell.line),
     ...(seconds && { seconds: Array.from(seconds, (value) => (Number.isNaN(value) ? null : value)) }),
   }

@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
-import { packOfResults } from '../../../analysis/pack/consent.ts'
+import { packOf } from '../../../analysis/pack/consent.ts'
 import { variantsFolder } from '../../../analysis/variants.ts'
 import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
 import { originOfHidden } from '../system/code-env.ts'
@@ -26,8 +26,8 @@ const reading = new Set<string>()
 
 /** Reads the studies that have the hidden values of some results, as far as they are still there. */
 export async function recallHidden(results: string, load: (study: string) => Promise<unknown>): Promise<void> {
-  // No pack has origins. One that claims to would have its code run without consent.
-  if (packOfResults(results) !== undefined) return
+  // No pack has origins. One that claims to could ask for the values of the reader's own studies.
+  if (packOf(results) !== undefined) return
   const variants = existsSync(join(results, variantsFolder)) ? readdirSync(join(results, variantsFolder)) : []
   for (const name of variants) await recallHidden(join(results, variantsFolder, name), load)
   if (!existsSync(join(results, originsFile))) return

@@ -1,7 +1,8 @@
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
 import { noteInput } from '../../../analysis/write-guard.ts'
+import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
 import { listModels, loadModel, UnknownModelError } from '../../../models/framework/catalogue/registry.ts'
 import { onlyData, textProblem } from '../../inputs/measurements/files/data-texts.ts'
@@ -10,6 +11,7 @@ import { matchingPaths } from '../../inputs/measurements/files/matching-paths.ts
 import { MeasurementError } from '../../inputs/measurements/measured-load.ts'
 import type { CodeBox } from '../../../runtime/box/code-part.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
+import { noteCompiled } from '../../inputs/user-model/compiled-data.ts'
 import { FilesImported } from '../../inputs/user-model/files-imported.ts'
 import { registerModel, projectModels, remembered } from '../../inputs/user-model/register-model.ts'
 import type { TextReader } from '../input-reader.ts'
@@ -60,6 +62,8 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
       const all = new Map([...partKinds, ...kinds])
       const boxes: CodeBox[] = []
       const ofCode = new Set<string>()
+      /** The files of `ofCode` whose content is in the program. */
+      const compiled = new Set<string>()
       return {
         kinds: all,
         async addCode({ sources, place, databases = {}, ...given }) {
@@ -72,25 +76,27 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
           ])
           // Record the file before bundling, which may fail: a sweep in watch mode must notice when it is fixed.
           if (sources.inline === undefined) read?.add(resolve(folder, sources.code))
+          const root = realpathSync(folder)
           const script = (file: string, shown: string): string => (
             read?.add(file),
             ofCode.add(file),
+            compiled.add(file),
             readTextFile(file, 'SQL ', shown)
           )
-          const filled = Object.entries(databases).map(([called, sql]) => [called, withScripts(sql, folder, script)])
+          const filled = Object.entries(databases).map(([called, sql]) => [called, withScripts(sql, root, script)])
           const imported = new Set<string>()
           const bundle = withLuaEngine(await buildBundle(folder, sources, ofCode, imported), folder)
           const box = { ...given, bundle, ...(filled.length > 0 && { databases: Object.fromEntries(filled) }) }
           boxes.push(env.withHiddenValues(box, place, textReader(folder)))
-          for (const file of ofCode) {
-            if (imported.has(file) || !(read instanceof FilesImported)) read?.add(file)
-            if (env.isSecretFile(relative(folder, file))) ofCode.delete(file)
-          }
+          for (const file of ofCode) if (imported.has(file) || !(read instanceof FilesImported)) read?.add(file)
+          const modules = bundle.graph.modules.map(({ path }) => resolve(root, path))
+          for (const file of modules) if (ofCode.has(file)) compiled.add(file)
           userParts.push(codePart(boxes.at(-1)!))
           all.set(userParts.at(-1)!.name, userParts.at(-1)!)
         },
         async find(system) {
-          const program = await programOfSystem(system, files, boxes, hashesOf(folder, ofCode))
+          const program = await programOfSystem(system, files, boxes, sourcesOf(boxes, folder, ofCode))
+          noteCompiled(textOfValue(program)!, compiled)
           // The program evaluates the user's parts together, and afresh for each run.
           const { build, prepare } = files.length === 0 ? {} : await loadModel(system.name, program)
           const model = { ...modelOfSystem(system, all), ...(build && { build }), ...(prepare && { prepare }), program }
@@ -155,13 +161,16 @@ export function describing(folder: string): StudyLibrary {
   }
 }
 
-/** Hashes of files by `./path` from a folder, the same on every machine. */
-function hashesOf(folder: string, files: ReadonlySet<string>): Record<string, string> {
-  const entries = [...files].map((file) => [
-    `./${relative(folder, file).replaceAll('\\', '/')}`,
-    shortHash(readFileSync(file, 'latin1').replaceAll('\r\n', '\n'), 16),
+/** The `sourcesOfCode` of some boxes, the same on every machine. */
+function sourcesOf(boxes: readonly CodeBox[], folder: string, files: ReadonlySet<string>): Record<string, string> {
+  const pathOf = (file: string): string => `./${relative(realpathSync(folder), file).replaceAll('\\', '/')}`
+  const hashOf = (file: string): string => shortHash(readFileSync(file, 'latin1').replaceAll('\r\n', '\n'), 16)
+  const hidden = boxes.flatMap(({ secretFiles = {} }) => Object.entries(secretFiles))
+  const sources = new Map([
+    ...Array.from(files, (file) => [pathOf(file), hashOf(file)] as const),
+    ...hidden.map(([path, value]) => [`./${path}`, value] as const),
   ])
-  return Object.fromEntries(entries.toSorted(([a], [b]) => (a! < b! ? -1 : 1)))
+  return Object.fromEntries([...sources].toSorted(([a], [b]) => (a < b ? -1 : 1)))
 }
 
 /** @param what a word before the name of the file in messages, with a space behind it */

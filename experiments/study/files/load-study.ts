@@ -8,7 +8,7 @@
 import { dirname, join, resolve } from 'node:path'
 import type { Settings } from '../../../analysis/command-line.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
-import { withoutCredentials } from '../../../runtime/box/hidden-values.ts'
+import { withHiddenVariables } from '../../../runtime/box/hidden-values.ts'
 import { readStudy, type Study, type StudyLibrary } from '../study.ts'
 import { type StudySource, StudyText } from '../text/text.ts'
 import { withSettings } from '../text/with-settings.ts'
@@ -46,7 +46,7 @@ async function readOne({ name, source, library }: OpenedStudy, set: Settings): P
     const content = source.content as StudyContent
     study = await read(changedSource(source, { content: { ...content, run: withoutWindow(content, study) } }))
   }
-  return { ...study, description: { ...study.description, set: withoutCredentials(set) } }
+  return { ...study, description: { ...study.description, set: withHiddenVariables(set) } }
 }
 
 /** Like `loadStudy`, for the commands that work on all variants unless `set` chooses one. */
@@ -62,7 +62,7 @@ export async function loadWholeStudy(
 export async function readWhole(opened: OpenedStudy, set: Settings = {}): Promise<Study | VariantStudy> {
   if (!hasVariants(opened.source) || 'variant' in set) return readOne(opened, set)
   const { readVariants } = await import('../variants/read-variants.ts')
-  return readVariants(opened.name, opened.source, opened.library, withoutCredentials(set))
+  return readVariants(opened.name, opened.source, opened.library, withHiddenVariables(set))
 }
 
 /**

@@ -9,6 +9,7 @@ import type { ValueFor, WithAdded } from '../../../models/framework/model/parame
 import { withNamedPolicies } from '../study-object.ts'
 import { importProgram } from '../../../models/framework/user-code/import-program.ts'
 import { compileModule, type FilesRead, ModuleFileError } from '../../inputs/user-model/compile.ts'
+import { requireConsent } from '../../../analysis/pack/consent.ts'
 import { withSourceExcerpt } from '../../../analysis/source-excerpt.ts'
 import { isMap } from '../text/place.ts'
 import type { StudyInput } from '../schema/schema.ts'
@@ -132,6 +133,7 @@ export async function readModule(file: string, text: string, read?: FilesRead): 
 
 async function importModule(file: string, read: FilesRead): Promise<{ default?: unknown }> {
   if (/\.m?ts$/.test(file)) return await importProgram(await compileModule(resolve(file), { inPlace: true, read }))
+  await requireConsent([file])
   // A changed file is imported again, not taken from the module cache.
   return (await import(/* @vite-ignore */ `${pathToFileURL(resolve(file)).href}?${statSync(file).mtimeMs}`)) as object
 }

@@ -2,7 +2,7 @@
 import { isAlias, isMap, isNode, isPair, isScalar, type Node, type Pair, parseDocument, visit } from 'yaml'
 import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
-import { hide, isCredential } from '../../../runtime/box/hidden-values.ts'
+import { hide } from '../../../runtime/box/hidden-values.ts'
 import { linkTo } from '../study-link.ts'
 import { isInlineCode } from '../system/code-box.ts'
 import { expandShortBoxes } from '../system/short-boxes.ts'
@@ -10,9 +10,11 @@ import { expandShortBoxes } from '../system/short-boxes.ts'
 /** A value of an environment variable in a study. */
 export interface WrittenVariable {
   readonly name: string
+  /** Such as `api.env.RETRIES`. */
+  readonly parameter: string
   readonly value: PlainValue
-  /** Whether it is under `env`, and the study does not vary it. */
-  readonly isConstant: boolean
+  /** Whether it is the default of a variable that is under `vary`. */
+  readonly isVaried: boolean
 }
 
 /** Keys under which the values of a variable are the levels of a factor. */
@@ -49,7 +51,12 @@ export function withVariables(
       }
       const [, parameter, name] = /(\w+\.(?:only\.\d+\.)?env\.(\w+))$/.exec(keys.join('.')) ?? []
       if (name === undefined || ofFactors.has(keys[keys[0] === 'variants' ? 2 : 0]!)) return
-      const other = replace({ name, value, isConstant: keys.at(-2) === 'env' && !varied.has(parameter!) })
+      const other = replace({
+        name,
+        parameter: parameter!,
+        value,
+        isVaried: keys.at(-2) === 'env' && varied.has(parameter!),
+      })
       if (other !== value) edits.push([node, other])
     },
   })
@@ -59,10 +66,11 @@ export function withVariables(
   }, text)
 }
 
-const hidden = ({ name, value, isConstant }: WrittenVariable): PlainValue =>
-  isConstant || isCredential(name, value) ? hide(name, value) : value
+/** A number that the study varies stays, since only that default lets its levels be a range. */
+const hidden = ({ name, value, isVaried }: WrittenVariable): PlainValue =>
+  isVaried && typeof value === 'number' ? value : hide(name, value)
 
-/** A study without its credentials, and without the values under `env` that it does not vary. */
+/** A study without the values of its variables, other than the levels of factors. */
 export const withoutEnv = (text: string): string => (text.includes('env') ? withVariables(text, hidden) : text)
 
 /** As `linkTo`, for a study that may have boxes of code: the link has neither their code nor their `env`. */

@@ -1,7 +1,8 @@
 /* A study as if the options of a command stood in its file. Problems with their values point at the option, all others at the file. */
 import { runOptions, type Settings } from '../../../analysis/command-line.ts'
 import { writtenLevels } from '../factors/written-levels.ts'
-import { itemsOf, plainValue } from '../factors/list-items.ts'
+import { plainValue } from '../../../models/framework/parameters/parameter.ts'
+import { itemsOf } from '../factors/list-items.ts'
 import { changedSource, isMap } from './place.ts'
 import { StudyError } from './study-error.ts'
 import type { StudyPath, StudySource } from './text.ts'

@@ -1,4 +1,12 @@
-import { fileValue, type InputFile, readColumn, readText, textOfValue, valueForm } from './data/input-texts.ts'
+import {
+  fileValue,
+  type InputFile,
+  pathsOfWholeFiles,
+  readColumn,
+  readText,
+  textOfValue,
+  valueForm,
+} from './data/input-texts.ts'
 import { caught, show, ValueProblem } from '../values/value-problem.ts'
 import { findColumn, shownNames } from './data/column-name.ts'
 import { numbersOf, valuesOf } from './data/data-column.ts'
@@ -9,6 +17,13 @@ function inColumns(text: string, path: string, columns: readonly string[] | unde
   const table = caught(RangeError, () => textOfColumns(text, path, columns))
   if (typeof table === 'string') return table
   throw new ValueProblem(path, `a table with the columns ${columns.join(' and ')}`, `cannot be read: ${table.message}`)
+}
+
+function valueOfFile(path: string, whole: string, columns: readonly string[] | undefined): string {
+  const text = inColumns(whole, path, columns)
+  const value = fileValue({ name: path.replace(/^.*[/\\]/, ''), text })
+  if (text === whole) pathsOfWholeFiles.set(value, path)
+  return value
 }
 
 /**
@@ -23,8 +38,7 @@ export function file(options: { doc: string; default: InputFile; columns?: reado
     if (typeof input !== 'string' || input === '') throw new ValueProblem(input, expects)
     if (textOfValue(input) !== undefined) return input
     const text = readText(input)
-    if (text !== undefined)
-      return fileValue({ name: input.replace(/^.*[/\\]/, ''), text: inColumns(text, input, options.columns) })
+    if (text !== undefined) return valueOfFile(input, text, options.columns)
     // A `name@hash` from saved results still identifies a run without the file. Only `resolve` needs the content.
     if (valueForm.test(input)) return input
     throw new ValueProblem(input, expects)

@@ -1,4 +1,4 @@
-import { fileValue, filesOf } from './data/input-texts.ts'
+import { fileValue, filesOf, textOfValue } from './data/input-texts.ts'
 import type { PlainValue } from './parameter.ts'
 
 // A model from outside the package is the text of one module that needs nothing but Meanwhile: its program. As files that parameters name,
@@ -21,12 +21,27 @@ export function programValue(model: string, text: string): string {
   return fileValue({ name: model.replace('/', '.') + ending, text })
 }
 
-/** What a run takes along: the files that its parameters stand for, and the program of its model where that has one. */
+const sourcesOfPrograms = new Map<string, Readonly<Record<string, string>> | undefined>()
+
+/**
+ * The user's files that the boxes of code in a program are made of, by `./path`: the hash of a file that is compiled in,
+ * or the hidden value that stands for a data file. Undefined if the program has no such box, or is not at hand.
+ */
+export function sourcesOfCode(program = ''): Readonly<Record<string, string>> | undefined {
+  const text = sourcesOfPrograms.has(program) ? undefined : textOfValue(program)
+  if (text !== undefined) {
+    const listed = /^(?:export const|var) sourcesOfCode = "([^"]*)"/m.exec(text)?.[1]
+    sourcesOfPrograms.set(program, listed === undefined ? undefined : Object.fromEntries(new URLSearchParams(listed)))
+  }
+  return sourcesOfPrograms.get(program)
+}
+
+/** What a run takes along: the files that its parameters stand for, and the program of its model with its data files. */
 export function filesOfRun(
   parameters: Readonly<Record<string, PlainValue>>,
   program: string | undefined,
 ): Readonly<Record<string, string>> | undefined {
-  return filesOf(program === undefined ? parameters : { ...parameters, program })
+  return filesOf(program === undefined ? parameters : { ...parameters, ...sourcesOfCode(program), program })
 }
 
 /** What `programOfSystem` writes for a system of built-in parts. */

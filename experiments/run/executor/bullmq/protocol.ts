@@ -4,6 +4,7 @@ import type { RunRecord } from '../../../../analysis/record.ts'
 import { textOfValue } from '../../../../models/framework/parameters/data/input-texts.ts'
 import { shortHash } from '../../../../models/framework/values/hash.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
+import type { PrivateInput } from '../../store/private-inputs.ts'
 import type { Limits } from '../executor.ts'
 
 /** The queue that all sweeps and all workers of one Redis share. */
@@ -18,6 +19,8 @@ export interface JobData {
   readonly specs: string
   /** Values that stand for the files that they need; see `SharedFiles`. */
   readonly files: readonly string[]
+  /** The private inputs that they need, and that a worker takes from its own machine. */
+  readonly withheld: readonly PrivateInput[]
   /** Hash of the code of their model where the sweep was started. */
   readonly code: string
   /** Version of Meanwhile there. */
@@ -35,7 +38,7 @@ export interface JobResult {
   readonly jobs: number
 }
 
-/** Prefix of the failure reason when a worker refuses a job because its code differs from that of the sweep. */
+/** Prefix of the failure reason when a worker refuses a job because its code or its private inputs differ from those of the sweep. */
 export const refusal = 'Refused: '
 
 /** The Redis key of the record of a run, by code hash and run id. */

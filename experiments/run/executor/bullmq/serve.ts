@@ -4,6 +4,7 @@ import { UnrecoverableError, Worker, type Job } from 'bullmq'
 import type { Redis } from 'ioredis'
 import type { EventListKind } from '../../../../engine/index.ts'
 import { runCodeHash } from '../../store/code-hash.ts'
+import { neededText, takeEqualInputs } from '../../store/private-inputs.ts'
 import { packageVersion } from '../../../../models/framework/package-root.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
 import type { Executor, Limits } from '../executor.ts'
@@ -44,7 +45,7 @@ type Save = (key: string, text: string) => Promise<void>
 
 /**
  * Executes runs for remote sweeps until the signal aborts.
- * @throws when Redis is unreachable, or a sweep uses different code than this worker
+ * @throws when Redis is unreachable, or a sweep uses other code or private inputs than this worker has
  */
 export async function serve(options: ServeOptions): Promise<void> {
   const { redis: url, jobs, eventList, signal, notice } = options
@@ -81,8 +82,9 @@ export async function serve(options: ServeOptions): Promise<void> {
   }
   const underWay = new Set<Promise<JobResult>>()
   const process = async (job: Job<JobData, JobResult>): Promise<JobResult> => {
+    const lacking = lackOf(job.data)
     const specs = decodeSpecs(job.data.specs, await fetchFiles(redis, job.data.files))
-    const problem = disagreement(job.data, specs)
+    const problem = disagreement(job.data, specs) ?? lacking
     if (problem === undefined) {
       const result = doRuns({ ...job.data, specs }, redis, save, crewFor(job.data.limits), jobs)
       underWay.add(result)
@@ -143,6 +145,16 @@ async function doRuns(
   }
   await Promise.all(saving)
   return { runs: todo.length, elapsed: performance.now() - start, jobs: Math.min(jobs, Math.max(1, todo.length)) }
+}
+
+/** Takes the private inputs of a job from this machine. @returns what the worker lacks, if anything */
+function lackOf({ withheld = [] }: JobData): string | undefined {
+  const missing = takeEqualInputs(withheld)
+  if (missing.length === 0) return undefined
+  return (
+    `The worker on ${hostname()} needs ${neededText(missing, withheld)}, exactly as the study has each. Restart it ` +
+    'with what is missing, or name what is no secret after --include, so that the sweep sends it.'
+  )
 }
 
 /** Why this worker must not do the runs of a job; undefined when it may. */

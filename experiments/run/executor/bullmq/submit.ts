@@ -10,6 +10,8 @@ import { Queue, QueueEvents } from 'bullmq'
 import { commandLine } from '../../../../analysis/command-line.ts'
 import type { RunRecord } from '../../../../analysis/record.ts'
 import { runCode } from '../../store/code-hash.ts'
+import { type PrivateInput, privateInputsOf } from '../../store/private-inputs.ts'
+import { omit } from '../../../../models/framework/values/maps.ts'
 import { packageVersion } from '../../../../models/framework/package-root.ts'
 import { allFiles } from '../../../../models/framework/parameters/data/input-texts.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
@@ -35,6 +37,8 @@ export interface BullmqOptions extends Limits {
   readonly redis: string
   /** Do not take results that Redis still holds from an earlier sweep. */
   readonly fresh?: boolean
+  /** The private inputs that may go to Redis, by the values that stand for them. Default: none. */
+  readonly included?: ReadonlySet<string> | undefined
   /** Receives status messages for the user. */
   readonly notice?: (text: string) => void
 }
@@ -48,6 +52,23 @@ const pollTimeout = 3000
 
 /** Where Redis holds the result of a run. */
 const keyOf = (spec: RunSpec): string => resultKey(runCode(spec).hash, spec.id)
+
+/** The texts that go to Redis for some runs of one model, and the inputs that do not. */
+function inputsOf(
+  specs: readonly RunSpec[],
+  included: BullmqOptions['included'],
+): { needed: Record<string, string>; withheld: PrivateInput[] } {
+  const runs = specs.map(({ parameters }) => parameters)
+  const withheld = privateInputsOf(runs, specs[0]!.program).filter(({ value }) => included?.has(value) !== true)
+  const all = allFiles(specs.map(({ files }) => files))
+  return {
+    needed: omit(
+      all,
+      withheld.map(({ value }) => value),
+    ),
+    withheld,
+  }
+}
 
 interface Batch {
   readonly specs: readonly RunSpec[]
@@ -142,9 +163,9 @@ async function* submit(
     const code = runCode(specs[0]!).hash
     const id = batchId(code, specs)
     inFlight.set(id, { specs, isRetry })
-    const needed = allFiles(specs.map((spec) => spec.files))
+    const { needed, withheld } = inputsOf(specs, options.included)
     const files = Object.keys(needed)
-    const data: JobData = { specs: encodeSpecs(specs, {}), files, code, version: packageVersion(), limits }
+    const data: JobData = { specs: encodeSpecs(specs, {}), files, withheld, code, version: packageVersion(), limits }
     try {
       await shared.send(needed)
       // Results are kept under the ids of the runs; a job that is over may be asked for again.

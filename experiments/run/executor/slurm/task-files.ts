@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
 import { fromJson, toJson } from '../../../../analysis/json.ts'
 import type { RunRecord } from '../../../../analysis/record.ts'
@@ -7,7 +7,10 @@ import { decodeRecord, JournalFile, uniqueName } from '../../store/journal-file.
 import type { RunSpec } from '../../../study/design/plan.ts'
 import type { Limits } from '../executor.ts'
 import { allFiles } from '../../../../models/framework/parameters/data/input-texts.ts'
-import { asEnvironment, hiddenIn, isHidden, takeFromEnvironment } from '../../../../runtime/box/hidden-values.ts'
+import { asEnvironment, isHidden, variableOf } from '../../../../runtime/box/hidden-values.ts'
+import { folderOfStudy } from '../../../study/files/saved-study.ts'
+import { originOfHidden } from '../../../study/system/code-env.ts'
+import { type PrivateInput, privateInputsOf, takeEqualInputs } from '../../store/private-inputs.ts'
 import { decodeSpecs, encodeSpecs } from '../specs-text.ts'
 
 /** What the tasks of a job array are given, and how their results come back: files in a folder that all nodes see. */
@@ -21,20 +24,37 @@ export interface TaskOrder {
 
 const resultName = /^results\..+\.ndjson$/
 
-/** @returns the environment that the tasks need: the file is among the results, so it has no value under `env` */
+/** An order as its file has it. */
+interface WrittenOrder extends Omit<TaskOrder, 'specs'> {
+  readonly specs: string
+  /** What a task takes from its environment, and with absolute paths from the disk. */
+  readonly hidden?: readonly PrivateInput[]
+}
+
+/** @returns the environment that the tasks need: the file is among the results, so it has no hidden value */
 export function writeOrder(file: string, order: TaskOrder): Record<string, string> {
   const all = allFiles(order.specs.map((spec) => spec.files))
   const files = Object.fromEntries(Object.entries(all).filter(([value]) => !isHidden(value)))
-  writeWholeFile(file, `${toJson({ ...order, specs: encodeSpecs(order.specs, files) }, 0)}\n`)
-  return asEnvironment(Object.keys(all).filter(isHidden))
+  const runs = order.specs.map(({ parameters }) => parameters)
+  const inputs = privateInputsOf(runs, order.specs[0]?.program).filter(({ value }) => isHidden(value))
+  const written: WrittenOrder = { ...order, specs: encodeSpecs(order.specs, files), hidden: inputs.map(withWholePath) }
+  writeWholeFile(file, `${toJson(written, 0)}\n`)
+  return asEnvironment(inputs.flatMap(({ value, path }) => (path === undefined ? value : [])))
 }
 
-/** @throws when there is no such file, or it is something else */
+function withWholePath({ value, path }: PrivateInput): PrivateInput {
+  return path === undefined ? { value } : { value, path: resolve(folderOfStudy(originOfHidden.get(value)!), path) }
+}
+
+/** @throws when there is no such file, it is something else, or a file of the study has changed since */
 export function readOrder(file: string): TaskOrder {
-  const order = fromJson(readFileSync(file, 'utf8')) as Omit<TaskOrder, 'specs'> & { readonly specs: string }
+  const order = fromJson(readFileSync(file, 'utf8')) as WrittenOrder
   if (typeof order?.specs !== 'string') throw new Error(`${file} is not a list of runs written by a sweep.`)
-  for (const hidden of hiddenIn(order.specs)) takeFromEnvironment(hidden)
-  return { ...order, specs: decodeSpecs(order.specs) }
+  const { hidden = [], specs, ...rest } = order
+  const missing = takeEqualInputs(hidden).map(({ value, path }) => path ?? variableOf(value))
+  if (missing.length > 0)
+    throw new Error(`This task lacks ${missing.join(', ')} as the sweep has read it. Start the sweep again.`)
+  return { ...rest, specs: decodeSpecs(specs) }
 }
 
 /**

@@ -3,7 +3,8 @@ import { join } from 'node:path'
 import { WholeFile } from '../../../../analysis/atomic-file.ts'
 import { readRecords } from '../../../../analysis/csv/files/read-tables.ts'
 import { hasManifest, readManifest, type Results } from '../../../../analysis/manifest.ts'
-import { modelOfResults } from '../../store/input-files.ts'
+import { modelOfResults, privateInputsOfResults } from '../../store/input-files.ts'
+import { requireInputs } from '../../store/private-inputs.ts'
 import { recordedPoints, recordedRuns, runsOfRows } from '../../store/recorded-runs.ts'
 import { detailsOf, type FinishedRun, finishedRuns, repeatRun } from '../repeat.ts'
 import { observationLines, observationsHeader, requestLines, requestsHeader } from '../rows-text.ts'
@@ -110,6 +111,7 @@ export async function runsOfResults(results: Results): Promise<{ runs: FinishedR
     // Tables that were saved from the explorer have no manifest on disk.
     const manifest = hasManifest(folder) || study.variants ? readManifest(folder) : results.manifest
     const model = await modelOfResults(folder, manifest)
+    requireInputs(privateInputsOfResults(manifest, model))
     const file = join(folder, 'runs.csv')
     const records = existsSync(file) ? readRecords(file, manifest.study) : undefined
     const specs =

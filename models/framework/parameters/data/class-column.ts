@@ -3,7 +3,7 @@
  * most frequent first, and stands for a column of their positions: `trace(log.csv-route@0123456789abcdef, home, cart)`.
  */
 import { getOrInsert } from '../../values/maps.ts'
-import { hasValue } from './cells.ts'
+import { type Cell, hasValue } from './cells.ts'
 import { columnNumbers, columnReference, namedColumn, valueOfRows } from './data-column.ts'
 import { excerpt, oncePerFile, sharedNumbers } from './input-texts.ts'
 
@@ -29,7 +29,7 @@ export function classColumnValue(text: string, most: number): string {
     if (cells.length === 0) throw new RangeError(`${path} has no rows`)
     const found = new Map<string, { label: string; count: number; position: number }>()
     const ofRows = Array.from(cells, (cell) => {
-      const label = hasValue(cell) ? routeOf(cell.text) : 'unknown'
+      const label = labelOf(cell)
       const one = getOrInsert(found, label, () => ({ label, count: 0, position: 0 }))
       if (found.size > most)
         throw new RangeError(
@@ -49,6 +49,9 @@ export function classColumnValue(text: string, most: number): string {
     return `trace(${valueOfRows(named, positions, { areClasses: true })}, ${names.join(', ')})`
   })
 }
+
+/** All that the runs use of a cell: the label of its class. */
+export const labelOf = (cell: Cell): string => (hasValue(cell) ? routeOf(cell.text) : 'unknown')
 
 /** A path without its query and with `id` for each identifier in it: `/items/id` for `/items/17?page=2`. */
 function routeOf(text: string): string {

@@ -90,6 +90,9 @@ export function fileValue({ name, text }: InputFile): string {
   return value
 }
 
+/** The paths, as a study writes them, of the user's files that parameters have read whole, by their values. */
+export const pathsOfWholeFiles = new Map<string, string>()
+
 /** As `fileValue`, for a file with a number on each line. The numbers must not change afterwards. */
 export function numbersValue(name: string, numbers: Float64Array): string {
   const value = `${name}@${shortHash(numberLines(numbers), 16)}`
