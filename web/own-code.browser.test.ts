@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
-import { linkTo } from '../experiments/study/study-link.ts'
+import { linkTo, textInLink } from '../experiments/study/study-link.ts'
 import { estimateOf, expectSameTables, it, settled } from './in-chromium.ts'
 
 const code = `export async function checkout() {
@@ -47,4 +47,18 @@ it('has the server run and watch a system with code', async ({ page, folder, ser
   // Chromium logs each refusal as an error.
   await page.close()
   expect(faults.splice(0).filter((fault) => !fault.includes('409 (Conflict)'))).toEqual([])
+})
+
+it('runs the code with a variable that --set gives, and leaves its value out of the address', async ({
+  page,
+  folder,
+  serveWith,
+}) => {
+  writeFileSync(join(folder, 'checkout.ts'), code)
+  writeFileSync(join(folder, 'checkout.yaml'), study)
+  const address = await serveWith('checkout.yaml', '--set', 'checkout.env.CALLS=2')
+  expect(textInLink(address.slice(address.indexOf('#')))).toContain('"checkout.env.CALLS":"$CALLS@')
+  await page.goto(address)
+  await settled(page)
+  expect(await estimateOf(page, 'Mean latency, ms')).toBe('200')
 })

@@ -21,7 +21,7 @@ function writePack(top: string, folder: string): string {
 it('needs consent for the code of a study in the pack of a paper', async () => {
   using top = scratchFolder('paper')
   const [study] = readPaper(writePack(top.path, 'studies/a')).studies
-  await expect(requireConsent(study!.folder, ['policy.ts'])).rejects.toThrow('None of it has run')
+  await expect(requireConsent([join(study!.folder, 'inputs/policy.ts')])).rejects.toThrow('None of it has run')
 })
 
 it('does not open the caption of a figure with the title of the paper', async () => {

@@ -230,6 +230,19 @@ export const proposals: readonly Proposal[] = [
     message: /Draw them again with: (.*)/,
   },
   {
+    of: ['cli/commands/evidence/pack-report.ts', 'pack'],
+    script: `echo 1 > 'my data.json'; echo "import n from './my data.json'; export default () => n" > web.js
+      meanwhile sweep 'my code.yaml' --out 'my out'; ${pack}`,
+    message: /To share what is no secret, run: (.*)/,
+  },
+  {
+    of: ['experiments/checks/reproduce/packed-inputs.ts', 'sweep'],
+    // Results of release 1 have the value itself.
+    script: `sed -i 's/web.js/web.js, env: { A: 1 }/' 'my code.yaml'; meanwhile sweep 'my code.yaml' --out 'my out'
+      sed -i 's/"[$]A@[0-9a-f]*"/1/' 'my out'/manifest.json 'my out'/inputs/*.mjs@*; rm 'my out/.meanwhile-files'; ${pack}`,
+    message: /First sweep it again: (.*)/,
+  },
+  {
     of: ['analysis/pack/make-pack.ts', 'sweep'],
     script: `${draw} --seed 'a b'; ${pack}; node -e "${unzip}"; cat README.md`,
     message: /(meanwhile sweep .*--out again)/,

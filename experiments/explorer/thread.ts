@@ -3,6 +3,7 @@ import { parentPort, workerData } from 'node:worker_threads'
 import type { RunRecord } from '../../analysis/record.ts'
 import { takeFiles } from '../../models/framework/parameters/data/input-texts.ts'
 import { loadModel } from '../../models/framework/catalogue/registry.ts'
+import { isHidden } from '../../runtime/box/hidden-values.ts'
 import { type RunSpec, withoutFiles } from '../study/design/plan.ts'
 import { withFreeFactors } from '../study/factors/free-factors.ts'
 import { outsidePromises } from '../run/executor/execute-run.ts'
@@ -52,6 +53,11 @@ const library: StudyLibrary = {
   loadPolicy: (path) => importPolicy(policies.find((one) => one.name === path)!.file),
 }
 
+/** The user may give a variable another value on the page. */
+function takeVariables({ files: sent = {} }: RunSpec): void {
+  takeFiles(Object.fromEntries(Object.entries(sent).filter(([value]) => isHidden(value))))
+}
+
 async function run({ spec }: Task): Promise<RunRecord> {
   const whole = await modelOf(spec)
   return await outsidePromises(model, () => runTask(whole, withoutFiles(spec), (report) => send(report, false)))
@@ -79,6 +85,7 @@ async function follow(order: Order): Promise<Frame> {
 
 parentPort!.on('message', async (text: string) => {
   const message = messageOf(text) as Task | RecordingTask | Order
+  if ('spec' in message) takeVariables(message.spec)
   if ('records' in message) return send(await recordRun(message), true)
   send(await ('spec' in message ? run(message) : follow(message).catch(brokenFrame)), true)
 })

@@ -53,6 +53,8 @@ export async function buildBundle(
   imported?: Set<string>,
 ): Promise<CodeBundle> {
   const root = realpathSync(folder)
+  // Bundling loads packages from the folder of the study, such as its TypeScript.
+  await requireConsent([resolve(root, sources.code), root])
   const { inline } = sources
   const pathOf = (file: string): string => pathIn(root, file)
   const real = (file: string): string => {
@@ -65,8 +67,6 @@ export async function buildBundle(
   const texts = new Map(inline && [[main, '\n'.repeat(inline.line - 1) + inline.text]])
   const found = new FoundFiles(root, pathOf)
   const listed = (sources.files ?? []).flatMap((path) => found.list(path))
-  // Bundling loads packages from the folder of the study, such as its TypeScript.
-  await requireConsent([main, root])
   const explained = (error: BuildFailure, compiled?: Scan): never => {
     const [first] = error.errors ?? []
     if (first === undefined) throw error

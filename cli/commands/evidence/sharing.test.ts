@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { spawnSync } from 'node:child_process'
 import { strFromU8 } from 'fflate'
@@ -65,7 +65,7 @@ const files = {
 }
 
 const credentials = { DB_PASSWORD: 'PRIVATE-PASSWORD', DATABASE_URL: 'postgres://app:PRIVATE@db/shop' }
-const environment = { ...credentials, FILE_ENV_BASE64: Buffer.from(files['.env']).toString('base64') }
+const environment = { ...credentials, GREETING: 'CONSTANT' }
 
 const code = `import { readFileSync } from 'node:fs'
 // INLINE
@@ -118,11 +118,11 @@ it.each(mixes)(
     works(`sweep ${name}.yaml --jobs 1`)
     expect(textsIn(`results/${name}`)).not.toMatch(/PRIVATE|\b7654321|CONSTANT/)
     works(`pack results/${name} -o ${name}.zip`)
-    expect(unpack(name)).not.toMatch(/PRIVATE|\b7654321/)
+    expect(unpack(name)).not.toMatch(/PRIVATE|\b7654321|CONSTANT/)
     const trust = names.includes('box') ? ' --trust' : ''
     expect(command(`reproduce ${name}.zip --sample 100% --jobs 1${trust}`, environment).said).toContain('REPRODUCED')
     write(`${name}/.env`, files['.env'])
-    works('sweep study.yaml --out again --jobs 1', environment, name)
+    works(`sweep study.yaml --out again --jobs 1${trust}`, environment, name)
     expect(fingerprintsIn(`${name}/again`)).toEqual(fingerprintsIn(`results/${name}`))
   },
 )
@@ -144,14 +144,14 @@ it(
     works('sweep box.yaml --vary api.work=1ms,2ms --out varied --jobs 1')
     expect(textsIn('varied')).not.toMatch(/PRIVATE|CONSTANT/)
     expect(command('reproduce varied --jobs 1').said).toContain('REPRODUCED')
-    expect(works('pack varied -o box.zip')).toContain('It leaves out the credentials DB_PASSWORD')
+    expect(works('pack varied -o box.zip')).toContain('It leaves out DB_PASSWORD')
     expect(unpack('box')).not.toContain('PRIVATE')
     const [, id] = /\n(\w+)/.exec(readFileSync('varied/runs.csv', 'utf8'))!
     for (const words of [
       'reproduce box.zip',
       'reproduce box/results',
       `rerun ${id} --results box/results`,
-      'pack box/results',
+      'pack box/results --study box/study.yaml',
     ])
       expect(await runHere(...words.split(' '))).toMatchObject({
         code: 1,
@@ -159,8 +159,11 @@ it(
       })
     for (const words of ['check', 'chart'])
       expect((await runHere(words, 'box/study.yaml')).err).toContain('is part of a pack')
+    rmSync('.env')
     const { said } = command('reproduce box.zip --trust', { DB_PASSWORD: credentials.DB_PASSWORD })
-    expect(said).toContain('Missing from the environment: DATABASE_URL, FILE_ENV_BASE64.')
+    expect(said).toContain(
+      'The runs need DATABASE_URL, GREETING, RETRIES in the environment, and .env in the current folder.',
+    )
   },
 )
 

@@ -27,7 +27,7 @@ import { withMembers } from '../../../models/framework/parameters/mix.ts'
 import { decidedByFile } from '../../../models/framework/model/policy/policy.ts'
 import { defaultOf } from '../../../models/framework/parameters/defaults.ts'
 import { formatQuantity } from '../../../models/framework/values/quantity.ts'
-import { isHidden } from '../../../runtime/box/hidden-values.ts'
+import { isHidden, revealed } from '../../../runtime/box/hidden-values.ts'
 import { warn } from '../../terminal/terminal.ts'
 import { openResults } from '../results/open-results.ts'
 import { studyFileOf } from '../study/own-folder.ts'
@@ -105,7 +105,7 @@ async function ofStudy(study: Study | VariantStudy): Promise<Shown> {
     )
   const ofData = designs.flatMap(({ points }) => points.flatMap(Object.entries)).find(isOfDataFile)?.[0]
   if (ofData !== undefined) warn(`${readsNoData(ofData)} Sweep the study, and open its report.`)
-  const content = 'variants' in study ? contentOfVariants(study) : study.content
+  const content = 'variants' in study ? contentOfVariants(study) : withOpenSettings(study.content)
   for (const key of functionsIn(content)) {
     const problem = `${file}: ${key} is a function, which cannot be passed to the explorer. Write it as an expression`
     // Without a filter or a metric, what the page does show is still right.
@@ -123,6 +123,14 @@ async function ofStudy(study: Study | VariantStudy): Promise<Shown> {
   const text =
     isAsWritten && !isJson(readTextFile(file, 'study ')) ? readTextFile(file, 'study ') : stringify(JSON.parse(whole))
   return { place: linkWithoutCode(text), own: await ownFiles(designs, file), ...(withCode && { withCode }) }
+}
+
+/** The content with the values that `--set` gave to variables. The page needs them, and its links hide them again. */
+function withOpenSettings(content: Study['content']): Study['content'] {
+  const fixed = Object.entries(content.fix ?? {}).flatMap(([name, value]) =>
+    isHidden(value) ? [[name, revealed(value)] as const] : [],
+  )
+  return fixed.length === 0 ? content : { ...content, fix: { ...content.fix, ...Object.fromEntries(fixed) } }
 }
 
 /** The keys that have functions, which JSON would drop. */
@@ -252,6 +260,7 @@ function contentOf(model: Model, study: Study | undefined, values: ParameterValu
       if (parameter.decision) return [[name, withMembers(value, (level) => pathOf(level, name, model, values))]]
       if (parameter.isDerived && decidedByFile(name) !== undefined)
         throw new Error(`The policy ${String(value).split('@')[0]} has changed since this run. Sweep the study again.`)
+      if (isHidden(value)) return [[name, revealed(value)]]
       if (isOfDataFile([name, value])) throw new Error(readsNoData(name))
       return [[name, parameter.format(value)]]
     }),

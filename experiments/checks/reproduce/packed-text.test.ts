@@ -1,13 +1,11 @@
 import { expect, it } from 'vitest'
-import { hide, withoutHidden } from '../../../runtime/box/hidden-values.ts'
-import { yamlForPack } from './pack-variables.ts'
+import { packedDesign, packedManifest } from './packed-text.ts'
 
-it('leaves a credential out of a comment, and keeps other comments', () => {
-  const packed = yamlForPack('# OLD_PASSWORD: opensesame\n# RETRIES: 3\nmodel: queueing/mmc\n')
-  expect(packed).toBe('# OLD_PASSWORD: (left out)\n# RETRIES: 3\nmodel: queueing/mmc\n')
+it('has only the table of a design, as a clean CSV file', () => {
+  expect(packedDesign('# for Anna\nservers;serviceTime\n1;0,5\n\n2;1,5\n')).toBe('servers,serviceTime\n1,0.5\n2,1.5\n')
 })
 
-it('hides a short password in the message of a run', () => {
-  const parameters = { 'api.env.DB_PASSWORD': hide('DB_PASSWORD', 'sesame') }
-  expect(withoutHidden('cannot log in with sesame', parameters)).toBe('cannot log in with $DB_PASSWORD')
+it('has the packages of a project, and not its scripts', () => {
+  const packed = packedManifest('{ "type": "module", "scripts": { "deploy": "x" }, "dependencies": { "a": "1" } }')
+  expect(JSON.parse(packed)).toEqual({ type: 'module', dependencies: { a: '1' } })
 })

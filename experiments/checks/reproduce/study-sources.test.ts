@@ -3,7 +3,13 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { packageRoot } from '../../../models/framework/package-root.ts'
-import { sourcesOf, surroundingsOf } from './study-sources.ts'
+import { divide } from '../../run/store/sharing.ts'
+import { studyToShare, surroundingsOf } from './study-sources.ts'
+
+async function sourcesOf(...given: Parameters<typeof studyToShare>) {
+  const study = await studyToShare(...given)
+  return study.sources(divide(study.items, []))
+}
 
 let folder: string
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'meanwhile-sources-'))))

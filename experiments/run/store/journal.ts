@@ -7,6 +7,7 @@
  * A run is saved with the hash of its code (`code-hash.ts`). Other code reuses it only after `acceptCode`; `why.ts`
  * explains why a run is repeated. `stored-ids.ts` and `id-rule.ts` keep ids valid when a model gains parameters.
  * `find-run.ts` and `recorded-runs.ts` recover the specs of saved runs. `previous-tables.ts` keeps replaced tables.
+ * `input-files.ts` keeps the inputs of runs, apart from the `private-inputs.ts`; `sharing.ts` decides which of those leave.
  * @module
  */
 import { existsSync } from 'node:fs'
