@@ -18,9 +18,9 @@ function writePack(top: string, folder: string): string {
   return results
 }
 
-it('needs consent for the code of a study in the pack of a paper', async () => {
+it.each(['studies/a', '../a', 'other/a'])('needs consent for a study in %s of the pack of a paper', async (folder) => {
   using top = scratchFolder('paper')
-  const [study] = readPaper(writePack(top.path, 'studies/a')).studies
+  const [study] = readPaper(writePack(top.path, folder)).studies
   await expect(requireConsent([join(study!.folder, 'inputs/policy.ts')])).rejects.toThrow('None of it has run')
 })
 
@@ -32,7 +32,7 @@ it('does not open the caption of a figure with the title of the paper', async ()
   expect(readFileSync(join(paper.folder, 'charts', 'f.txt'), 'utf8')).toMatch(/^\(a\) /)
 })
 
-it.each(['../a', 'other/a'])('refuses a pack with a study in %s, where it would need no consent', (folder) => {
+it('refuses a pack with a study outside it, which would need no consent', () => {
   using top = scratchFolder('paper')
-  expect(() => readPaper(writePack(top.path, folder))).toThrow('does not have the format')
+  expect(() => readPaper(writePack(join(top.path, 'pack'), '../../a'))).toThrow('does not have the format')
 })
