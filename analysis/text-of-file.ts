@@ -16,7 +16,7 @@ export function* decodedChunks(chunks: Iterable<Uint8Array>): Iterable<string> {
   for (const bytes of chunks) yield (decoder ??= decoderOf(bytes)).decode(bytes, { stream: true })
 }
 
-/** The text of a whole file. */
+/** The text of a whole file, with line feeds alone: a checkout on Windows gives the same text. */
 export function textOfFile(bytes: Uint8Array, fail: Fail): string {
   let text: string
   try {
@@ -26,7 +26,7 @@ export function textOfFile(bytes: Uint8Array, fail: Fail): string {
   }
   // UTF-16 without a mark is valid UTF-8, with zero bytes between its letters.
   if (text.includes('\0')) throw unreadable(text, fail)
-  return text
+  return text.replaceAll('\r\n', '\n')
 }
 
 /**

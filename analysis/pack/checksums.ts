@@ -14,7 +14,7 @@ export function checksumsOf(files: Files): string {
 
 /** The sums of a `SHA256SUMS` by path. */
 export function listedFiles(sums: Uint8Array): Map<string, string> {
-  const lines = strFromU8(sums).split('\n')
+  const lines = strFromU8(sums).split(/\r?\n/)
   return new Map(lines.flatMap((line) => (line === '' ? [] : [[line.slice(66), line.slice(0, 64)] as const])))
 }
 

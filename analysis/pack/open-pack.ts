@@ -79,9 +79,17 @@ function packedFiles(folder: string): Map<string, Uint8Array> {
   refuseLeaving(listed.keys(), folder)
   for (const [path, sum] of listed) {
     const found = existsSync(join(folder, path)) ? join(folder, path) : renamed(join(folder, path), sum)
-    if (found !== undefined) files.set(path, bytesOf(found))
+    if (found !== undefined) files.set(path, asPacked(bytesOf(found), sum))
   }
   return files
+}
+
+/** Git may have given a file other line ends. */
+function asPacked(bytes: Uint8Array, sum: string): Uint8Array {
+  if (sha256(bytes) === sum) return bytes
+  const withLineFeeds = Buffer.from(bytes).toString('latin1').replaceAll('\r\n', '\n')
+  const restored = [withLineFeeds, withLineFeeds.replaceAll('\n', '\r\n')].map((text) => Buffer.from(text, 'latin1'))
+  return restored.find((one) => sha256(one) === sum) ?? bytes
 }
 
 /** Some unzip programs change non-ASCII file names. Finds such a file in its folder by its checksum. */

@@ -58,7 +58,10 @@ function linkToOtherVariant(results: string, value: string): boolean {
 }
 
 function savedInput(folder: string, value: string): string {
-  const text = readFileSync(join(folder, value), 'utf8')
+  const path = join(folder, value)
+  const stored = readFileSync(path, 'utf8')
+  // Git may have changed its line ends.
+  const text = stored.includes('\r\n') && !isIntact(path) ? stored.replaceAll('\r\n', '\n') : stored
   return modelOfProgram(value)?.startsWith('system/') ? upgradedProgram(text) : text
 }
 

@@ -44,7 +44,7 @@ function timeOfSweep(folder: string): string | undefined {
 }
 
 function textIn(file: string): string | undefined {
-  return existsSync(file) ? readFileSync(file, 'utf8') : undefined
+  return existsSync(file) ? readFileSync(file, 'utf8').replaceAll('\r\n', '\n') : undefined
 }
 
 /** Whether a table has further rows or columns, and all that it had before. */
