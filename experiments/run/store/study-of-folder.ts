@@ -1,5 +1,4 @@
 import { mapMetric } from '../../../analysis/chart/map/networks.ts'
-import { statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { editedFiles } from './why.ts'
 import { savedProgram } from './input-files.ts'
@@ -29,31 +28,35 @@ import { folderOfResults } from '../../study/files/saved-study.ts'
  * A study as its results folder has it: with the settings that `sweep --set` gave.
  * @param given path of a study file, or name of a bundled study
  * @param folder default: `results/<study>`
- * @param parts folders that hold parts of the results, asked where the folder itself holds nothing yet
+ * @param parts given by a merge: the other folders that hold shards, asked where the folder itself holds nothing yet
  */
 export async function studyOfFolder(
   given: string,
   folder: string | undefined,
-  parts: readonly string[] = [],
+  parts?: readonly string[],
 ): Promise<{ study: Study | VariantStudy; out: string }> {
   const out = folder ?? folderOfResults(findStudy(given))
-  const settings = [out, ...parts]
+  const settings = [out, ...(parts ?? [])]
     .flatMap((one) => [one, ...resultsFolders(join(one, variantsFolder))])
-    .map(settingsOf)
-    .find((each) => each !== undefined)
-  return { study: await loadWholeStudy(given, settings), out }
+    .map((one) => settingsOf(one, parts !== undefined))
+    .find((each) => each.length > 0)
+  const studies = []
+  for (const set of settings ?? [undefined]) studies.push(await loadWholeStudy(given, set))
+  // The settings in one folder differ only in their replications.
+  return { study: studies.toSorted((a, b) => b.description.replications - a.description.replications)[0]!, out }
 }
 
-/** The settings of the last command, which may have asked for more replications than the first. Undefined without results. */
-function settingsOf(folder: string): Settings | undefined {
-  const changed = (file: string): number => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? -Infinity
-  const journals = journalFiles(folder).toSorted((a, b) => changed(b) - changed(a))
-  const shard = journals.find((file) => basename(file) !== Journal.fileName)
-  const isUnmerged = shard !== undefined && changed(shard) > changed(join(folder, 'manifest.json'))
-  if (hasManifest(folder) && !isUnmerged) return readManifest(folder).study.set ?? {}
-  const journal = shard ?? journals[0]
-  const [header] = journal === undefined ? [] : JournalFile.read(journal).news()
-  return header?.kind === 'header' ? (header.identity?.set ?? {}) : undefined
+/** The settings of the tables in a folder, and of its shards if they are to be merged or there are no tables. */
+function settingsOf(folder: string, isMerging: boolean): Settings[] {
+  const ofTables = hasManifest(folder) ? [readManifest(folder).study.set ?? {}] : []
+  if (ofTables.length > 0 && !isMerging) return ofTables
+  const journals = journalFiles(folder)
+  const shards = journals.filter((file) => basename(file) !== Journal.fileName)
+  const ofJournals = (ofTables.length + shards.length > 0 ? shards : journals).flatMap((file) => {
+    const [header] = JournalFile.read(file).news()
+    return header?.kind === 'header' ? [header.identity?.set ?? {}] : []
+  })
+  return [...new Map([...ofTables, ...ofJournals].map((set) => [JSON.stringify(set), set])).values()]
 }
 
 /**
