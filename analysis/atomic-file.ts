@@ -15,7 +15,7 @@ import { hostname } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { AnalysisError, fileError } from './errors.ts'
 import { ContentHash, describesItself, foldersOfSelfDescribing, listName, namesIn } from './own-files.ts'
-import { isInput, isStream, listingOf, listOf, realPath, refuseToReplace } from './write-guard.ts'
+import { entryOf, isInput, isStream, listingOf, listOf, realPath, refuseToReplace } from './write-guard.ts'
 
 /** Milliseconds that a file may be in the hands of a virus scanner or a backup, which Windows lets nobody replace then. */
 const patience = 1000
@@ -50,8 +50,10 @@ export function writeOrDelete(path: string, content: string | undefined): void {
 /**
  * Deletes the files that Meanwhile has written into a results folder, and the subfolders that are then empty.
  * @param isChosen by the path from the folder
+ * @returns the paths of the deleted files, from the folder
  */
-export function deleteResults(folder: string, isChosen: (name: string) => boolean): void {
+export function deleteResults(folder: string, isChosen: (name: string) => boolean): string[] {
+  const deleted: string[] = []
   const list = listOf(folder)
   const unlisted = foldersOfSelfDescribing.flatMap((below) => namesIn(join(folder, below)).map((name) => below + name))
   // A manifest says that the files beside it are complete, so it goes first.
@@ -60,8 +62,10 @@ export function deleteResults(folder: string, isChosen: (name: string) => boolea
   for (const name of names.filter((one) => one !== 'journal.lock' && isChosen(one))) {
     if (!list.has(name) || isInput(join(folder, name))) continue
     rmSync(join(folder, name))
+    deleted.push(name)
     for (let below = dirname(name); below !== '.'; below = dirname(below)) removeIfEmpty(join(folder, below))
   }
+  return deleted
 }
 
 /** Deletes all results of a folder, and the folder too unless the user has files in it. */
@@ -124,9 +128,10 @@ export class WholeFile {
       fsyncSync(this.#descriptor!)
       this.#close()
       const listed = listingOf(this.#target)
-      refuseToReplace(this.#path, listed)
+      const hash = this.#hash.digest()
+      refuseToReplace(this.#path, hash, listed)
       const { list, name } = listed
-      if (!describesItself(list.folder, name, temporary)) list.add(name, this.#hash.digest())
+      if (!describesItself(list.folder, name, temporary)) list.add(entryOf(listed, hash))
       rename(temporary, this.#target)
     })
   }

@@ -3,7 +3,8 @@
  *
  * A results folder has a list of its files, each with the hash of its content. Files elsewhere, such as that of
  * `--requests`, are in lists in the user's cache folder. A list only grows, so processes can share it and a crash loses
- * no entry. A file that has been edited has another hash, and so is the user's.
+ * no entry. A file that has been edited has another hash, and so is the user's. A report carries its own hash, since it
+ * differs from one sweep to the next. Neither the dates of files nor their line ends matter.
  */
 import { createHash } from 'node:crypto'
 import {
@@ -55,6 +56,8 @@ export function hashOfFile(path: string): string {
   return hash.digest()
 }
 
+export const hashOfText = (text: string | Uint8Array): string => new ContentHash().add(Buffer.from(text)).digest()
+
 export const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile()
 
 /** Whether there is a file at a path, and its first 64 KiB match. */
@@ -63,6 +66,22 @@ export function beginsWith(path: string, signature: RegExp): boolean {
   const [start = ''] = chunksOf(path)
   // A power cut may leave zero bytes in place of the text.
   return signature.test(String(start).split('\0\0\0\0')[0]!)
+}
+
+/** Whether there is a file with this content, whatever its line ends. */
+export const hasText = (path: string, text: string | Uint8Array): boolean =>
+  isFile(path) && hashOfFile(path) === hashOfText(text)
+
+const seal = /<!-- Meanwhile ([0-9a-f]{16}) -->/
+
+/** An HTML page with the hash of its text at the end of its first line. */
+export const sealed = (page: string): string => page.replace('\n', `<!-- Meanwhile ${hashOfText(page)} -->\n`)
+
+/** Whether a file is a sealed page that nobody has edited. */
+export function hasIntactSeal(path: string): boolean {
+  if (!beginsWith(path, seal)) return false
+  const page = readFileSync(path, 'utf8')
+  return seal.exec(page)![1] === hashOfText(page.replace(seal, ''))
 }
 
 /** A crash may leave the first line of a journal cut off. */
@@ -74,6 +93,7 @@ const selfDescribing: readonly (readonly [name: RegExp, signature: RegExp])[] = 
   [/^(journal(\.[\w.-]+)?\.ndjson|journal\.jsonl|slurm\/results\..+\.ndjson)$/, journalStart],
   [/^journal\.lock$/, /^(\{"pid":|$)/],
   [/^(previous-tables\/)?manifest\.json$/, /"schema":\s*"meanwhile\/manifest@/],
+  [/^paper\.json$/, /"schema":\s*"meanwhile\/paper@/],
   [/^(previous-tables\/)?inputs\/[^/]+@[0-9a-f]{16}$/, /^/],
   [/^slurm\/order\.\w+\.json$/, /^\{"specs":/],
   [/^slurm\/log\/meanwhile-\d+_\d+\.out$/, /^/],
@@ -99,13 +119,15 @@ export function describesItself(folder: string, name: string, content = join(fol
   return selfDescribing.some(([pattern, signature]) => pattern.test(name) && beginsWith(content, signature))
 }
 
-interface Entry {
+export interface Entry {
   /** The path from the folder of the list, with forward slashes. */
   readonly name: string
   readonly hash: string
+  /** For a chart or an export: the hash of the `summary.csv` that was beside it when it was written. */
+  readonly summary?: string | undefined
 }
 
-const lineOf = ({ name, hash }: Entry): string => `${hash} ${name}\n`
+const lineOf = ({ name, hash, summary }: Entry): string => `${summary ? `${summary}:` : ''}${hash} ${name}\n`
 
 /** The files that Meanwhile has written in or below a folder. */
 export class FileList {
@@ -119,7 +141,7 @@ export class FileList {
    * @param initial the entries of a list that does not exist yet
    */
   constructor(folder: string, place: 'in the folder' | 'in the cache', initial = (): Entry[] => []) {
-    const key = new ContentHash().add(Buffer.from(folder)).digest()
+    const key = hashOfText(folder)
     this.folder = folder
     this.#path = place === 'in the folder' ? join(folder, listName) : join(cacheFolder('written'), key)
     this.#initial = initial
@@ -146,11 +168,11 @@ export class FileList {
     appendFileSync(this.#path, this.entries.map(lineOf).join(''))
   }
 
-  add(name: string, hash: string): void {
-    if (this.hashesOf(name).includes(hash)) return
+  add(entry: Entry): void {
+    if (this.entries.map(lineOf).includes(lineOf(entry))) return
     try {
       this.create()
-      appendFileSync(this.#path, lineOf({ name, hash }))
+      appendFileSync(this.#path, lineOf(entry))
     } catch (error) {
       // Without a cache, the file is written all the same, and then counts as the user's.
       if (this.#path === join(this.folder, listName)) throw error
@@ -159,8 +181,8 @@ export class FileList {
   }
 
   #read(): Entry[] {
-    const lines = readFileSync(this.#path, 'utf8').matchAll(/([0-9a-f]{16}) ([^\r\n]+)/g)
-    const all = Array.from(lines, ([, hash, name]) => ({ hash: hash!, name: name! }))
+    const lines = readFileSync(this.#path, 'utf8').matchAll(/(?:([0-9a-f]{16}):)?([0-9a-f]{16}) ([^\r\n]+)/g)
+    const all = Array.from(lines, ([, summary, hash, name]) => ({ hash: hash!, name: name!, summary }))
     // The list may come with somebody else's results.
     return all.filter(({ name }) => !name.split(/[\\/]/).includes('..'))
   }
@@ -171,6 +193,9 @@ export function holdsResults(folder: string): boolean {
   const isMark = (name: string): boolean => /^(journal|manifest)\..*json/.test(name) && describesItself(folder, name)
   return namesIn(folder).some(isMark)
 }
+
+/** Whether a folder is that of a paper. */
+export const holdsPaper = (folder: string): boolean => describesItself(folder, 'paper.json') && !holdsResults(folder)
 
 /** The names in a folder; none if it is not there or cannot be read. */
 export function namesIn(folder: string): string[] {

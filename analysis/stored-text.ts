@@ -7,6 +7,7 @@ import { readManifest, writeManifest } from './manifest.ts'
 import type { StudyDescription } from './record.ts'
 import { textOfFile } from './text-of-file.ts'
 import { needsUpgrade, upgradedFiles, upgradedText } from './upgrade/folder.ts'
+import { refuseNamedOutput } from './write-guard.ts'
 
 export { needsUpgrade }
 
@@ -17,6 +18,7 @@ export { needsUpgrade }
 export function storedText(path: string, study?: Partial<StudyDescription>): string {
   let bytes: Buffer
   try {
+    refuseNamedOutput(path)
     bytes = readFileSync(path)
   } catch (cause) {
     throw fileError(`Cannot read ${path}`, cause)

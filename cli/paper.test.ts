@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { unzipFiles } from '../analysis/pack/archive.ts'
@@ -97,6 +97,10 @@ describe('a paper', { timeout: 300_000 }, () => {
         const verdicts = await passes('reproduce . --sample 100% --jobs 1')
         expect(verdicts.match(/REPRODUCED/g)).toHaveLength(3)
         expect(verdicts).toMatch(/Functional +yes/)
+        const checkedOut = ['SHA256SUMS', 'queue.yaml', 'results/studies/queue/runs.csv', 'results/methods.tex']
+        for (const path of checkedOut) writeFileSync(path, read(path).replaceAll('\n', '\r\n'))
+        await passes('reproduce . --jobs 1')
+        expect(await passes('chart results both --format svg')).toContain('results/charts/both.svg')
         const [, command] = /charts\/both\.svg.* \| `meanwhile (.*)` \|/.exec(read('README.md'))!
         await passes(`${command} --jobs 1`)
         expect(read('again/charts/both.svg')).toBe(figure)
@@ -127,6 +131,70 @@ describe('a paper', { timeout: 300_000 }, () => {
     const out = await passes('sweep paper.yaml --jobs 1')
     expect(out).toMatch(/^queue: .* 10 runs\n[^]*^shop: .* 10 runs \(10 were there already\)/m)
     expect(read('results/paper/methods.tex')).toContain('arrival rate 1/s')
+  })
+})
+
+describe('the folder of a paper', { timeout: 300_000 }, () => {
+  const wait = queue.replace('[3, 4]', '[3, 5]')
+  const thesis = `studies: [wait.yaml, idle.yaml]
+figures: [{ id: one, charts: [wait/busy, idle/busy] }, { id: two, charts: [idle/busy, idle/busy] }]
+`
+  const has = (...paths: string[]): boolean[] => paths.map((path) => existsSync(join('results/thesis', path)))
+
+  beforeAll(async () => {
+    const files = { 'wait.yaml': wait, 'idle.yaml': queue, 'thesis.yaml': thesis }
+    for (const [path, text] of Object.entries(files)) writeFileSync(path, text)
+    await passes('sweep thesis.yaml --jobs 1')
+  }, 120_000)
+
+  it('follows a study that is swept alone, and loses what showed its earlier results', async () => {
+    await passes('chart thesis.yaml one two --theme print --format svg')
+    await passes('report thesis.yaml')
+    const before = read('results/thesis/charts/one.svg')
+    writeFileSync('wait.yaml', wait.replace('arrivalRate: 2', 'arrivalRate: 1.5'))
+    expect((await run('sweep wait.yaml --jobs 1')).err).toContain('had charts/print and report.html of the earlier')
+    expect(read('results/thesis/charts/one.svg')).not.toBe(before)
+    expect(has('charts/print/one.svg', 'report.html', 'charts/print/two.svg')).toEqual([false, false, true])
+    await passes('reproduce results/thesis --jobs 1')
+  })
+
+  it('follows a study below its own --out', async () => {
+    await passes('sweep thesis.yaml --jobs 1 --out own')
+    await passes('extend wait.yaml --by 2 --jobs 1 --out own/studies/wait')
+    await passes('reproduce own --jobs 1')
+  })
+
+  it('loses a renamed figure in every look, but no file of the user', async () => {
+    writeFileSync('results/thesis/charts/drawing.svg', 'Mine')
+    writeFileSync('thesis.yaml', thesis.replace('id: two', 'id: three'))
+    await passes('chart thesis.yaml')
+    expect(has('charts/two.pdf', 'charts/print', 'charts/three.pdf')).toEqual([false, false, true])
+    expect(read('results/thesis/charts/drawing.svg')).toBe('Mine')
+  })
+
+  it('is drawn again without its list, but keeps edited methods', async () => {
+    const methods = read('results/thesis/methods.tex')
+    rmSync('results/thesis/.meanwhile-files')
+    writeFileSync('results/thesis/methods.tex', 'Mine')
+    expect((await run('chart thesis.yaml')).err).toContain('methods.tex, which Meanwhile has not written')
+    writeFileSync('results/thesis/methods.tex', methods)
+    await passes('sweep thesis.yaml --jobs 1')
+  })
+
+  it.each([
+    ['sweep more/thesis.yaml', 'another paper with the same name'],
+    ['sweep more/thesis.yaml --fresh', 'another paper with the same name'],
+    ['chart more/thesis.yaml', 'another paper with the same name'],
+    ['report more/thesis.yaml', 'another paper with the same name'],
+    ['sweep paper.yaml --out results/thesis', 'holds another paper'],
+    ['sweep wait.yaml --out results/thesis', 'holds a paper'],
+    ['chart wait.yaml --out results/thesis', 'belongs to other results'],
+    ['chart paper.yaml --out results/thesis', 'belongs to other results'],
+    ['report wait.yaml --out results/thesis/methods.tex --force', 'belongs to the results'],
+  ])('refuses meanwhile %s', async (line, message) => {
+    writeFileSync('more/thesis.yaml', 'studies: [../wait.yaml]\n')
+    expect(await run(line)).toMatchObject({ code: 1, out: '', err: expect.stringContaining(message) })
+    expect(has('charts/one.svg')).toEqual([true])
   })
 })
 

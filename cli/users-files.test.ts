@@ -2,6 +2,7 @@ import {
   appendFileSync,
   statSync,
   symlinkSync,
+  utimesSync,
   cpSync,
   existsSync,
   mkdirSync,
@@ -147,7 +148,10 @@ describe("in a folder full of a user's files that bear our names", () => {
     'init .',
   ]
 
-  /** Each refusal names files and changes nothing. The user then moves these away, until the command works, twice. */
+  /**
+   * Each refusal names files and changes none of the user's. The user then moves these away, until the command works,
+   * twice. A table is refused before anything is written; charts and named outputs when their content is known.
+   */
   async function leavesThemUnchanged(command: string): Promise<void> {
     const random = seedrandom(command)
     const line = command.replace('ID', read(join(results, 'runs.csv')).split('\n')[1]!.slice(0, 16))
@@ -163,7 +167,8 @@ describe("in a folder full of a user's files that bear our names", () => {
       else {
         const named = Object.keys(mine).filter((name) => err.split(/,? /).some((word) => word.endsWith(name)))
         expect(successes === 0 && named.length > 0 ? '' : err).toBe('')
-        expect(Object.keys(snapshot())).toEqual(Object.keys(before))
+        if (named.some((name) => tableNames.includes(name)))
+          expect(Object.keys(snapshot())).toEqual(Object.keys(before))
         for (const name of named) rmSync(name)
         for (const name of named) delete mine[name]
       }
@@ -173,6 +178,48 @@ describe("in a folder full of a user's files that bear our names", () => {
 
   it.each(quick)('meanwhile %s leaves them unchanged', leavesThemUnchanged)
   it.each(long)('meanwhile %s leaves them unchanged', { tags: 'long', timeout: 300_000 }, leavesThemUnchanged)
+
+  const ofOutput = (line: string): string[] => line.match(/\b(mine|requests|observations|runs|report)\.\w+/g) ?? []
+  const naming = (lines: string[]): string[] => lines.filter((line) => ofOutput(line).length > 0)
+
+  async function replacesOnlyNamed(command: string): Promise<void> {
+    const line = command.replace('ID', read(join(results, 'runs.csv')).split('\n')[1]!.slice(0, 16))
+    for (const name of [...ofOutput(line), 'other.csv']) write(name, 'Mine')
+    expect((await run(line)).err).toContain('or add --force')
+    await succeed(`${line} --force`)
+    expect([...ofOutput(line), 'other.csv'].filter((name) => read(name) === 'Mine')).toEqual(['other.csv'])
+  }
+
+  it.each(naming(quick))('meanwhile %s --force replaces what it names', replacesOnlyNamed)
+  it.each(naming(long))(
+    'meanwhile %s --force replaces what it names',
+    { tags: 'long', timeout: 300_000 },
+    replacesOnlyNamed,
+  )
+
+  it.each([...naming(quick), `chart ${results} --out .`, `plan ${given('shop.yaml')} ${until} --out .`])(
+    'meanwhile %s takes files with equal bytes for its own',
+    async (command) => {
+      const line = command.replace('ID', read(join(results, 'runs.csv')).split('\n')[1]!.slice(0, 16))
+      await succeed(line)
+      rmSync(listName, { force: true })
+      vi.stubEnv('XDG_CACHE_HOME', resolve('empty-cache'))
+      onTestFinished(() => void vi.unstubAllEnvs())
+      await succeed(line)
+    },
+  )
+
+  it.each([
+    `run ${given('shop.yaml')} --trace ${given('shop.yaml')}`,
+    `run ${given('code.yaml')} --trace ${given('web.js')}`,
+    `compare ${results} ${results} --csv-file ${join(results, 'summary.csv')}`,
+    `report ${results} --out ${join(results, 'charts', 'latency.svg')}`,
+    `export ${results} --long --out ${given(join('pool', 'study.yaml'))}`,
+  ])('meanwhile %s --force replaces no input and no results', async (line) => {
+    const before = snapshot(given('.'))
+    expect(await run(`${line} --force`)).toMatchObject({ code: 1, err: expect.stringContaining('Choose another name') })
+    expect(snapshot(given('.'))).toEqual(before)
+  })
 
   it('has a case of every option that names a file or a folder to write', () => {
     const onlyRead =
@@ -205,6 +252,41 @@ describe('a results folder', () => {
     )
     expect((await run('chart out')).err).toContain('out/charts/latency.svg, which has been edited')
     expect(snapshot()).toEqual(before)
+  })
+
+  it('keeps an edited chart with --force too, which replaces one in a named folder', async () => {
+    await succeed('chart out --format svg --out figures')
+    for (const folder of ['out', 'figures']) write(`${folder}/charts/latency.svg`, 'Mine')
+    for (const line of ['chart out --out out', 'report out --out out/charts/latency.svg'])
+      expect((await run(`${line} --force`)).code).toBe(1)
+    expect(read('out/charts/latency.svg')).toBe('Mine')
+    expect((await run('chart out --format svg --out figures')).err).toContain('or add --force')
+    await succeed('chart out --format svg --out figures --force')
+    expect(read('figures/charts/latency.svg')).toContain('<svg')
+  })
+
+  it.each(['out', 'link', 'out/charts', 'out/charts/print'])(
+    'takes no chart of other results by --out %s',
+    async (out) => {
+      await succeed('sweep sizes.yaml --jobs 1 --set web.work=1ms --out other')
+      symlinkSync('out', 'link', 'junction')
+      const before = snapshot('out')
+      expect((await run(`chart other --force --out ${out}`)).err).toContain('belongs to other results')
+      expect(snapshot('out')).toEqual(before)
+    },
+  )
+
+  it('keeps a report that the user has edited, wherever it is', async () => {
+    await succeed('report out --out first.html')
+    writeFileSync('edited.html', readFileSync('first.html', 'utf8').replace('Estimates', 'My estimates'))
+    expect((await run('report out --out edited.html')).code).toBe(1)
+  })
+
+  it('lets no table of other results remain beside new ones', async () => {
+    mkdirSync('copy')
+    cpSync('out/summary.csv', 'copy/series.csv')
+    expect((await run('sweep sizes.yaml --jobs 1 --out copy')).err).toContain('copy/series.csv')
+    expect(existsSync('copy/manifest.json')).toBe(false)
   })
 
   it('knows its files after it was moved, and given Windows line ends', async () => {
@@ -333,6 +415,20 @@ describe('a sweep in one line', () => {
     await succeed('sweep data/shop.yaml --vary web.servers=1,2 --jobs 1 --out far')
     write('far/origin.json', JSON.stringify({ ...JSON.parse(read('far/origin.json')), folder: resolve('data') }))
     expect(await succeed('sweep far/study.yaml --jobs 1')).toContain('(6 were there already)')
+  })
+
+  it.each([0, 2e9])('knows an edit of its study without the list of files, also at the date %d', async (date) => {
+    const more = (levels: string): string => `sweep shop.yaml --vary web.servers=${levels} ${options}`
+    const forget = (): void => {
+      rmSync(join('out', listName))
+      utimesSync('out/study.yaml', date, date)
+    }
+    forget()
+    await succeed(more('1,2,3'))
+    appendFileSync('out/study.yaml', 'names: { clients.meanLatency: Mine }\n')
+    forget()
+    await succeed('chart out --format svg')
+    expect((await run(more('1,2,3'))).err).toContain('out/study.yaml, which has been edited')
   })
 
   it('refuses other settings, and keeps an edited study', async () => {

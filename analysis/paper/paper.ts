@@ -2,13 +2,12 @@
  * What a paper needs of its studies: figures with panels from any of them, the methods paragraph (`methods.ts`) and the
  * table of parameters (`parameter-table.ts`). Each study keeps its own results folder. The folder of the paper has
  * these files and `paper.json`, which says where the studies are, so everything can be made again without the study files.
+ * `paper-folder.ts` keeps old figures and other papers out of that folder.
  * @module
  */
-import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import * as z from 'zod'
 import { writeWholeFile } from '../atomic-file.ts'
-import { figureSchema, type FigureSpec } from '../chart/chart-spec.ts'
+import type { FigureSpec } from '../chart/chart-spec.ts'
 import {
   type ChartOwner,
   chartsIn,
@@ -20,22 +19,22 @@ import { latexWarnings } from '../chart/latex.ts'
 import { inWords } from '../chart/text.ts'
 import { AnalysisError } from '../errors.ts'
 import { toJson } from '../json.ts'
-import { pathsOfChart, type Results, resultsOf } from '../manifest.ts'
-import { holdsResults } from '../own-files.ts'
+import { type Results, resultsOf } from '../manifest.ts'
 import { packOfResults } from '../pack/consent.ts'
 import { paperFile, paperTexts } from '../pack/layout.ts'
 import type { StudyDescription } from '../record.ts'
 import { checkFolder, claimFolder } from '../write-guard.ts'
 import { methodsText } from './methods.ts'
+import { deleteDroppedFigures, paperSchema, refuseOtherPaper, storedPaper } from './paper-folder.ts'
 import { latexParameters, parameterTable } from './parameter-table.ts'
 import { summarised } from './stated.ts'
-
-const paperSchema = 'meanwhile/paper@1'
 
 export interface Paper {
   readonly name: string
   readonly title: string
   readonly folder: string
+  /** The paper file, if it is known. */
+  readonly file?: string | undefined
   /** The version of Meanwhile that draws it. In `paper.json`, the one that has drawn its files. */
   readonly version: string
   readonly studies: readonly (Results & { readonly name: string })[]
@@ -43,60 +42,40 @@ export interface Paper {
   readonly figures: readonly FigureSpec[]
 }
 
-const stored = z.object({
-  schema: z.literal(paperSchema),
-  name: z.string(),
-  title: z.string(),
-  version: z.string(),
-  studies: z.array(z.object({ name: z.string().regex(/^(?!\.\.?$)[^/\\]+$/), folder: z.string() })).min(1),
-  figures: z.array(figureSchema),
-})
-
-/** Undefined if the file is broken. */
-function jsonIn(path: string): unknown {
-  try {
-    return JSON.parse(readFileSync(path, 'utf8'))
-  } catch {
-    return undefined
-  }
-}
-
 /** @throws AnalysisError if its description, or the manifest of one of its studies, is missing or broken */
 export function readPaper(folder: string): Paper {
   const path = join(folder, paperFile)
-  const { data } = stored.safeParse(jsonIn(path))
+  const data = storedPaper(folder)
   // Outside its pack, the code of a study would run without consent.
   const isBeside = (one: { folder: string }): boolean =>
     packOfResults(folder) === undefined || packOfResults(join(folder, one.folder)) === packOfResults(folder)
   if (!data?.studies.every(isBeside))
     throw new AnalysisError(`${path} does not have the format ${paperSchema}. Delete it, and sweep the paper again.`)
   const studies = data.studies.map((one) => ({ name: one.name, ...resultsOf(join(folder, one.folder)) }))
-  return { ...data, folder, studies }
-}
-
-/** The content of `paper.json`. */
-export function paperDescription({ name, title, version, folder, studies, figures }: Paper): string {
-  const listed = studies.map((one) => ({ name: one.name, folder: relative(folder, one.folder).replaceAll('\\', '/') }))
-  return `${toJson({ schema: paperSchema, name, title, version, studies: listed, figures })}\n`
-}
-
-/** @throws AnalysisError if the files of a paper cannot be written into its folder */
-export function checkPaperFolder({ folder, figures }: Pick<Paper, 'folder' | 'figures'>): void {
-  if (holdsResults(folder))
-    throw new AnalysisError(
-      `${folder} holds the results of a study. Rename the paper, or choose another folder with --out.`,
-    )
-  checkFolder(folder, [paperFile, ...Object.values(paperTexts), ...figures.flatMap(({ id }) => pathsOfChart(id))])
+  return { ...data, folder, file: data.file && join(folder, data.file), studies }
 }
 
 /**
- * Writes the description, the methods and the parameters.
+ * The content of `paper.json`.
+ * @param file that of the paper, if the description is to name it
+ */
+export function paperDescription({ name, title, version, folder, studies, figures }: Paper, file?: string): string {
+  const fromFolder = (path: string): string => relative(folder, path).replaceAll('\\', '/')
+  const listed = studies.map((one) => ({ name: one.name, folder: fromFolder(one.folder) }))
+  const source = file && { file: fromFolder(file) }
+  return `${toJson({ schema: paperSchema, name, title, version, ...source, studies: listed, figures })}\n`
+}
+
+/**
+ * Writes the description, the methods and the parameters, and deletes the figures that the paper no longer has.
  * @returns warnings
  */
 export function writeTexts(paper: Paper): string[] {
-  checkPaperFolder(paper)
+  refuseOtherPaper(paper)
+  checkFolder(paper.folder, [paperFile])
   claimFolder(paper.folder)
-  writeWholeFile(join(paper.folder, paperFile), paperDescription(paper))
+  deleteDroppedFigures(paper)
+  writeWholeFile(join(paper.folder, paperFile), paperDescription(paper, paper.file))
   const studies = paper.studies.map((one) => summarised(one))
   const texts = [
     [paperTexts.methods, methodsText(studies, 'latex')],

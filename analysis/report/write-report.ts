@@ -22,8 +22,10 @@ import { screenSpec } from '../chart/panel-spec.ts'
 import type { QuantityReader } from '../csv/factor-table.ts'
 import { AnalysisError } from '../errors.ts'
 import { chartFiles, type Results, resultsOf } from '../manifest.ts'
+import { sealed } from '../own-files.ts'
 import type { ChartSpec, StudyDescription } from '../record.ts'
 import { methodsText } from '../paper/methods.ts'
+import { refuseOtherPaper } from '../paper/paper-folder.ts'
 import { ownerOf, type Paper } from '../paper/paper.ts'
 import { parameterTable } from '../paper/parameter-table.ts'
 import { type Summarised, summarised } from '../paper/stated.ts'
@@ -82,6 +84,7 @@ export async function writePaperReport(
   out?: string,
   readQuantity?: QuantityReader,
 ): Promise<WrittenReport> {
+  if (out === undefined) refuseOtherPaper(paper)
   const parts = []
   for (const study of paper.studies) {
     const part = await studyPart(study, `${study.name}/`, largestSpecs / paper.studies.length, readQuantity)
@@ -105,7 +108,7 @@ export async function writePaperReport(
 type Part = Section & Pick<WrittenReport, 'warnings' | 'missing'>
 
 function written(path: string, title: string, subtitle: string, parts: readonly Part[]): WrittenReport {
-  const text = page(title, subtitle, parts)
+  const text = sealed(page(title, subtitle, parts))
   writeWholeFile(path, text)
   const missing = parts.reduce((sum, part) => sum + part.missing, 0)
   return { path, bytes: Buffer.byteLength(text), warnings: parts.flatMap(({ warnings }) => warnings), missing }

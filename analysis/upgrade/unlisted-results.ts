@@ -1,7 +1,7 @@
 /** Recognises the files of results that have no list of them: those of release 1, of a pack, and published ones. */
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { beginsWith, holdsResults, isFile, namesIn } from '../own-files.ts'
+import { beginsWith, type Entry, hashOfFile, holdsPaper, holdsResults, isFile, namesIn } from '../own-files.ts'
 
 /** A header that has these columns in a row, with any separator and quotes. */
 const header = (...columns: string[]): RegExp => new RegExp(`^(.*\\W)?${columns.join('\\W+')}\\W`)
@@ -31,40 +31,45 @@ const look = '(?:^|-)(?:measured|light|print|(?:acm|ieee)-(?:column|wide)|lncs|u
 const lookFolder = new RegExp(`^(?:${look})+$`)
 const chartFile = /^(.+?)\.(?:svg|pdf|png|vl\.json|tex|md|csv|txt)$/
 
-/** The paths of the files that Meanwhile has written into a results folder, judged by its manifest and their content. */
-export function recognisedFiles(folder: string): string[] {
-  if (!holdsResults(folder)) return []
+/** Whether a file begins as Meanwhile's files of that name do. */
+export function hasSignature(name: string, path: string): boolean {
+  return signatures.some(([pattern, signature]) => pattern.test(name) && beginsWith(path, signature))
+}
+
+/** The files that Meanwhile has written into the folder of results or of a paper, judged by their content. */
+export function recognisedFiles(folder: string): Entry[] {
+  const isOfPaper = holdsPaper(folder)
+  if (!isOfPaper && !holdsResults(folder)) return []
   const matching = (below: string, test: (name: string, path: string) => boolean): string[] =>
     namesIn(join(folder, below)).flatMap((name) => (test(name, join(folder, below, name)) ? below + name : []))
-  const isSigned = (name: string, path: string): boolean =>
-    signatures.some(([pattern, signature]) => pattern.test(name) && beginsWith(path, signature))
-  const { command = '', study: { charts = [], figures = [] } = {} } = manifestIn(folder)
+  const { charts = [], figures = [] } =
+    (isOfPaper ? jsonIn<Declared>(folder, 'paper.json') : jsonIn<{ study: Declared }>(folder, 'manifest.json').study) ??
+    {}
   const isChart = (ids: readonly string[]) => (name: string, path: string) =>
     ids.includes(chartFile.exec(name)?.[1] ?? '') && isFile(path)
   const looks = namesIn(join(folder, 'charts')).filter((name) => lookFolder.test(name))
   const declared = isChart([...charts, ...figures].map(({ id }) => id))
-  // A sweep with these options has saved its study. An edit since then is newer than the manifest.
-  const isSaved = (name: string, path: string): boolean =>
-    name === 'study.yaml' &&
-    / --(vary|metric)\b/.test(command) &&
-    statSync(path).mtimeMs <= statSync(join(folder, 'manifest.json')).mtimeMs
-  return [
-    ...['', 'previous-tables/', 'slurm/'].flatMap((below) => matching(below, isSigned)),
+  // Authors edit the texts of a paper, so only those of a pack are taken for Meanwhile's.
+  const texts = isOfPaper && existsSync(join(folder, '..', 'SHA256SUMS')) ? ['methods.tex', 'parameters.tex'] : []
+  const names = [
+    ...(isOfPaper ? [] : ['', 'previous-tables/', 'slurm/'].flatMap((below) => matching(below, hasSignature))),
     ...['charts/', ...looks.map((name) => `charts/${name}/`)].flatMap((below) => matching(below, declared)),
-    ...matching('', isSaved),
+    ...matching('', (name, path) => texts.includes(name) && isFile(path)),
     ...(existsSync(join(folder, 'rare.json')) ? matching('', isChart(['probability', 'mean-time'])) : []),
-  ].sort()
+  ]
+  const { hash } = jsonIn<{ hash: string }>(folder, 'origin.json')
+  return [
+    ...names.sort().map((name) => ({ name, hash: hashOfFile(join(folder, name)) })),
+    ...(hash === undefined ? [] : [{ name: 'study.yaml', hash }]),
+  ]
 }
 
-interface Declared {
-  readonly command?: string
-  readonly study?: Partial<Record<'charts' | 'figures', readonly { readonly id: string }[]>>
-}
+type Declared = Partial<Record<'charts' | 'figures', readonly { readonly id: string }[]>>
 
-/** Empty if there is none, or it is broken. */
-function manifestIn(folder: string): Declared {
+/** Empty if there is no such file, or it is broken. */
+function jsonIn<Content>(folder: string, name: string): Partial<Content> {
   try {
-    return JSON.parse(readFileSync(join(folder, 'manifest.json'), 'utf8')) as Declared
+    return { ...(JSON.parse(readFileSync(join(folder, name), 'utf8')) as Content) }
   } catch {
     return {}
   }

@@ -1,6 +1,7 @@
-import { Command as PlainCommand, type ErrorOptions, type ParseOptionsResult } from 'commander'
+import { Command as PlainCommand, type ErrorOptions, type Option, type ParseOptionsResult } from 'commander'
+import { forceOutputs } from '../../analysis/write-guard.ts'
 import { largest } from '../../models/framework/values/extremes.ts'
-import { sharedOptions } from './options.ts'
+import { outputParsers, sharedOptions } from './options.ts'
 
 /** A path or a link may have an equals sign too, but behind a slash. */
 const isAssignment = (word: string): boolean => /^[^=/\\]+=/.test(word)
@@ -15,6 +16,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   '--csv-file': ['csv'],
   '--metric': ['measure'],
   '--plan': ['dry-run'],
+  '--force': ['overwrite'],
   '--fresh': ['clean', 'overwrite', 'restart'],
 }
 
@@ -31,6 +33,14 @@ const elsewhere: Readonly<Record<string, string>> = {
 export class Command extends PlainCommand {
   override createCommand(name?: string): Command {
     return new Command(name)
+  }
+
+  /** `--force` follows the first option that names an output. */
+  override addOption(option: Option): this {
+    super.addOption(option)
+    if (option.long === '--force') return this.on('option:force', forceOutputs)
+    const namesOutput = option.parseArg !== undefined && outputParsers.has(option.parseArg)
+    return namesOutput && !this.options.some(({ long }) => long === '--force') ? this.takes('force') : this
   }
 
   /** A list of assignments takes all words up to the next option. This returns the file in `--set a=1 shop.yaml`. */

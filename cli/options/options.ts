@@ -7,7 +7,7 @@
  */
 import { extname } from 'node:path'
 import { InvalidArgumentError, Option } from 'commander'
-import { checkFolder, reserveOutput } from '../../analysis/write-guard.ts'
+import { checkFolder, reserveOutput, reserveOutputFolder } from '../../analysis/write-guard.ts'
 import { runOptions, type Settings } from '../../analysis/command-line.ts'
 import type { EventListKind } from '../../engine/index.ts'
 import type { FilesRead } from '../../experiments/inputs/user-model/compile.ts'
@@ -40,6 +40,7 @@ export const sharedOptions = {
   json: () => new Option('--json', 'print the results as a JSON object'),
   out: () => new Option('--out <folder>', 'results folder (default: results/<study>)'),
   fresh: () => new Option('--fresh', 'delete the saved results and start over'),
+  force: () => new Option('--force', 'replace an output file even if it is your own, but never an input or results'),
   eventList: () =>
     new Option('--event-list <name>', 'data structure of the future event list; affects speed, not results').choices(
       eventLists,
@@ -151,20 +152,37 @@ function shardOf(text: string): Shard {
   }
 }
 
-/** Refuses a file that cannot be written or must not be replaced, before the command does its work. */
-export function outputFile(path: string): string {
-  reserveOutput(path)
-  return path
+type PathParser = (path: string) => string
+
+/** The parsers of the options that name an output. A command with such an option also has `--force`. */
+export const outputParsers = new WeakSet<object>()
+
+/** Declares the parser of an option that names an output. */
+export function outputParser(parse: PathParser): PathParser {
+  outputParsers.add(parse)
+  return parse
 }
 
+/** Refuses a file that cannot be written or belongs to some results, before the command does its work. */
+export const outputFile: PathParser = outputParser((path) => {
+  reserveOutput(path)
+  return path
+})
+
 /** The same for a file of rows. */
-export function csvFile(path: string): string {
+export const csvFile: PathParser = outputParser((path) => {
   // A device or a pipe, such as /dev/stdout, has no extension.
   if (extname(path).toLowerCase() === '.csv' || path.startsWith('/dev/')) return outputFile(path)
   throw new InvalidArgumentError('Expected a name that ends in .csv.')
-}
+})
 
-/** The same for a folder. */
+/** The same for a folder of charts or pages. */
+export const exportFolder: PathParser = outputParser((path) => {
+  reserveOutputFolder(path)
+  return path
+})
+
+/** Refuses a folder for results that cannot be written. */
 export function outputFolder(path: string): string {
   checkFolder(path)
   return path

@@ -21,7 +21,7 @@ import {
 import { hasSavedMeasurements } from '../../csv/files/saved-measurements.ts'
 import { measuredFile, type MeasuredPoint } from '../../csv/measured.ts'
 import { AnalysisError } from '../../errors.ts'
-import { chartFiles, type ChartFiles, pathsOfChart, type Results, resultsOf } from '../../manifest.ts'
+import { chartFiles, type ChartFiles, type Results, resultsOf } from '../../manifest.ts'
 import type { StudyDescription } from '../../record.ts'
 import { type ChartOfResults, chartTexts, drawChart, type Drawing, drawPanels } from '../draw-chart.ts'
 import type { ChartSpec, FigureSpec } from '../chart-spec.ts'
@@ -34,7 +34,7 @@ import { networksFile, parseNetworks } from '../map/networks.ts'
 import { readChart } from '../read-chart.ts'
 import { drawTable } from '../table/table-text.ts'
 import { outdatedFiles } from '../../outdated-files.ts'
-import { checkFolder, claimFolder } from '../../write-guard.ts'
+import { checkFolder, claimFolder, FileClash } from '../../write-guard.ts'
 import { CacheRecord } from '../../cache-record.ts'
 import type { ChartSources } from '../chart-sources.ts'
 import { storedText } from '../../stored-text.ts'
@@ -118,19 +118,31 @@ export async function writeCharts(
   options: DrawOptions & { readonly out: string },
 ): Promise<DrawnChart[]> {
   const { out, signal } = options
-  const filesOf = (chart: Declared): string[] => pathsOfChart(chart.id, asWanted(chart, options).folder)
-  checkFolder(out, charts.flatMap(filesOf))
+  checkFolder(out)
   claimFolder(out)
   const drawn: DrawnChart[] = []
+  const clashes: string[] = []
+  // One refusal at the end names all the files that are in the way.
+  const write = (name: string, content: string | Uint8Array): boolean => {
+    try {
+      writeWholeFile(join(out, name), content)
+      return true
+    } catch (error) {
+      if (!(error instanceof FileClash)) throw error
+      clashes.push(name)
+      return false
+    }
+  }
   const writeAll = async (): Promise<void> => {
     for (const chart of charts) {
       await pause(signal)
-      drawn.push(await writeChart(owner, chart, options))
+      drawn.push(await writeChart(owner, chart, options, write))
     }
   }
   await Promise.race([writeAll(), ...(signal ? [once(signal, 'abort')] : [])]).catch((error: unknown) => {
     if (signal?.aborted !== true) throw error
   })
+  checkFolder(out, clashes)
   return drawn
 }
 
@@ -253,6 +265,7 @@ async function writeChart(
   owner: ChartOwner,
   declared: Declared,
   options: DrawOptions & { readonly out: string },
+  write: (name: string, content: string | Uint8Array) => boolean,
 ): Promise<DrawnChart> {
   const { out, build, onlySvg, signal } = options
   const { chart, folder } = asWanted(declared, options)
@@ -264,23 +277,24 @@ async function writeChart(
     build === undefined
       ? undefined
       : new CacheRecord<Remembered>('charts', out, names.caption, [build, formats, inputsOf(owner, chart)])
-  // A sweep warns of files that are older than the summary, until they are written again.
-  const last = record && !outdatedFiles(out).includes(names.caption) ? record.recall() : undefined
-  if (last !== undefined) return { ...names, ...last, isUnchanged: true }
+  const last = record?.recall()
+  // A sweep warns of the files of an earlier summary until they are written again.
+  if (last !== undefined && outdatedFiles(out, last.files).length === 0) return { ...names, ...last, isUnchanged: true }
   const { caption, warnings, ...contents } = await contentsOf(owner, chart)
   const files: string[] = []
+  const written: boolean[] = []
   for (const format of chartFormats) {
     const isAsked = formats.includes(format) || (format === 'tex' && files.includes(names.pdf))
     if (!isAsked || contents[format] === undefined) continue
     await pause(signal)
     const content = await contents[format]()
     await pause(signal)
-    writeWholeFile(join(out, names[format]), content)
+    written.push(write(names[format], content))
     files.push(names[format])
   }
-  writeWholeFile(join(out, names.caption), `${caption}\n`)
+  written.push(write(names.caption, `${caption}\n`))
   files.push(names.caption)
   const drawn = { files, text: caption, warnings }
-  record?.remember(drawn)
+  if (written.every(Boolean)) record?.remember(drawn)
   return { ...names, ...drawn }
 }

@@ -8,7 +8,7 @@
  */
 import { buildRoot, compiledRoot } from '../../../models/framework/package-root.ts'
 import type { Command } from '../../options/command.ts'
-import { outputFolder, runCount } from '../../options/options.ts'
+import { exportFolder, runCount } from '../../options/options.ts'
 import { print, warn } from '../../terminal/terminal.ts'
 import type { RunOptions } from './find-shown.ts'
 import { withTrust } from '../evidence/trust.ts'
@@ -34,7 +34,7 @@ export function addExplore(program: Command): void {
     .option('--run <id>', 'show this run of the results folder (default: results); a prefix of its id is enough')
     .option('--port <n>', 'port to listen on, localhost only (default: 6326, or the next free one)')
     .option('--site <url>', 'address of a published copy of the explorer; Copy link then points there')
-    .option('--export <folder>', 'write the explorer as static files for a web server, and exit', outputFolder)
+    .option('--export <folder>', 'write the explorer as static files for a web server, and exit', exportFolder)
     .option('--no-open', 'do not open the browser')
     .examples([
       ['meanwhile explore', 'watch an incident, or search the models'],

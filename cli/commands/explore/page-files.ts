@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { hasText } from '../../../analysis/own-files.ts'
 import { checkFolder, claimFolder } from '../../../analysis/write-guard.ts'
 import { pageAt } from '../../../experiments/explorer/site.ts'
 import { distRoot, packageRoot } from '../../../models/framework/package-root.ts'
@@ -36,7 +37,8 @@ export function pageFile(file: string, site?: URL): Buffer | string {
  */
 export function exportPage(folder: string, site?: URL): number {
   const files = pageFiles()
-  checkFolder(folder, files)
+  const differs = (file: string): boolean => !hasText(join(folder, file), pageFile(file, site))
+  checkFolder(folder, files.filter(differs))
   claimFolder(folder)
   for (const file of files) writeWholeFile(join(folder, file), pageFile(file, site))
   return files.length

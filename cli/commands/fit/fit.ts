@@ -11,7 +11,7 @@ import { InvalidArgumentError } from 'commander'
 import type { Ends } from '../../../analysis/fit/sample.ts'
 import type { Command } from '../../options/command.ts'
 import { print, warn } from '../../terminal/terminal.ts'
-import { moreNames, outputFile } from '../../options/options.ts'
+import { moreNames, outputFile, outputParser } from '../../options/options.ts'
 import type { FitCommandOptions } from './fit-column.ts'
 
 export function addFit(program: Command): void {
@@ -44,10 +44,10 @@ function readEnds(text: string): Ends {
   throw new InvalidArgumentError('Expected two numbers in the unit of the column, the lower first, such as 0,1.')
 }
 
-function readChart(text: string): string {
+const readChart = outputParser((text) => {
   if (/\.(?:svg|png|pdf)$/i.test(text)) return outputFile(text)
   throw new InvalidArgumentError('Expected a file that ends in .svg, .png or .pdf.')
-}
+})
 
 async function fit(file: string, column: string | undefined, options: FitCommandOptions): Promise<void> {
   const { fitColumn } = await import('./fit-column.ts')

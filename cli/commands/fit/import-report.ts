@@ -31,7 +31,6 @@ export interface ImportOptions {
   readonly sampling?: string
   readonly rate?: string
   readonly out: string
-  readonly force?: boolean
   readonly chart?: boolean
   readonly json?: boolean
 }
@@ -43,7 +42,7 @@ export async function importAndReport(traces: readonly string[], options: Import
   const { out } = options
   if (!/\.ya?ml$/i.test(out)) throw new Error(`--out ${out}: expected the name of a study file, such as shop.yaml.`)
   const chartFile = out.replace(/\.\w+$/, '-errors.svg')
-  for (const file of options.chart === false ? [out] : [out, chartFile]) reserveOutput(file, options.force)
+  for (const file of options.chart === false ? [out] : [out, chartFile]) reserveOutput(file)
   const evidence = evidenceOf(options)
   const spans = loadSpans(traces)
   const most = Math.floor(getHeapStatistics().heap_size_limit / bytesPerSpan)

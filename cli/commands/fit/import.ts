@@ -22,7 +22,7 @@ export function addImport(program: Command): void {
     )
     .option('--rate <rate>', 'in place of --sampling: the true rate of all requests, such as 200/s')
     .option('--out <file>', 'the study to write', 'imported.yaml')
-    .option('--force', 'replace the study file and its chart, even if they are your own or edited')
+    .takes('force')
     .option('--no-chart', 'draw no chart of the errors')
     .takes('json')
     .examples([

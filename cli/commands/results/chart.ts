@@ -1,7 +1,7 @@
 import { cpSync, existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { InvalidArgumentError, Option } from 'commander'
-import { outputFolder } from '../../options/options.ts'
+import { exportFolder } from '../../options/options.ts'
 import type { ChartFormat, DrawnChart } from '../../../analysis/chart/files/draw-charts.ts'
 import { chartSizes, chartThemes, type ChartSize, type ChartTheme } from '../../../analysis/chart/paper-look.ts'
 import type { LogOptions } from '../../../experiments/inputs/measurements/logs/log-format.ts'
@@ -13,6 +13,7 @@ import { interruptible } from '../../terminal/interrupt.ts'
 import { note, print, stop, warn } from '../../terminal/terminal.ts'
 import { type OpenPaper, paperOf } from './open-paper.ts'
 import { isPaper, openResults, studyBehind, warnIfEdited } from './open-results.ts'
+import { refuseOtherResults } from '../../../analysis/write-guard.ts'
 import { studiesFolder } from '../../../analysis/pack/layout.ts'
 import { didYouMean } from '../../../models/framework/values/suggest.ts'
 import type { ChartKeys } from './asked-chart.ts'
@@ -85,7 +86,7 @@ export function addChart(program: Command): void {
       "for --measured: pattern of a line of your own log, such as '$time $status $latency_ms'",
     )
     .option('--unit <unit>', 'for --measured: unit of the request times in a log, if its format does not fix it')
-    .option('--out <folder>', 'write into <folder>/charts instead of the results folder', outputFolder)
+    .option('--out <folder>', 'write into <folder>/charts instead of the results folder', exportFolder)
     .option('--watch', 'draw again whenever the study file, or a file of its measured or published points, changes')
     .examples([
       ['meanwhile chart results/queueing/mmc', 'SVG, PDF, PNG, Vega-Lite, CSV and caption of every chart'],
@@ -211,6 +212,12 @@ async function drawAll(
   const { theme, size, format: formats, out, x, y, by, kind, measured, pattern, unit } = options
   const [ofOne] = Object.entries({ x, y, by, kind, measured, pattern, unit }).find(([, value]) => value) ?? []
   if (ofOne !== undefined) throw new Error(`--${ofOne} is for one study, and "${opened.name}" is a paper.`)
+  const { refuseOtherPaper } = await import('../../../analysis/paper/paper-folder.ts')
+  if (out === undefined) refuseOtherPaper(opened)
+  else {
+    refuseOtherResults(out, opened.folder)
+    for (const { name, folder } of opened.studies) refuseOtherResults(join(out, studiesFolder, name), folder)
+  }
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   const { drawPaper, writeTexts } = await import('../../../analysis/paper/paper.ts')
   const { buildId } = await import('../../../experiments/inputs/build-id.ts')
@@ -262,6 +269,7 @@ async function draw(given: string, ids: string[], options: ChartCommandOptions, 
       `"${ids[0]}" names a chart of the study, and --x, --y, --by and --kind another. Give one of the two.`,
     )
   const saved = await openResults(given)
+  if (out !== undefined) refuseOtherResults(out, saved.folder)
   const other = isOther ? (await import('./asked-chart.ts')).askedChart(saved, options) : undefined
   const { scratchFolder } = await import('../../../analysis/scratch-folder.ts')
   using scratch = out === undefined && !isOther ? undefined : scratchFolder('chart')

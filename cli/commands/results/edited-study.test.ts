@@ -106,6 +106,29 @@ it('packs all figures of a clone, whose files are written in the order of their 
   expect((await run('pack wait.yaml')).err).not.toContain('leaves out')
 })
 
+it.each([
+  ['this release', /$^/gm],
+  ['release 2.0', /^[0-9a-f]{16}:/gm],
+])('knows outdated files by their content and not their date, from a list of %s', async (_, dropped) => {
+  await run('export wait.yaml --long')
+  write(9)
+  await sweep()
+  await run('export wait.yaml --dat')
+  const list = 'results/wait/.meanwhile-files'
+  writeFileSync(list, readFileSync(list, 'utf8').replace(dropped, ''))
+  utimesSync('results/wait/long.csv', 2e9, 2e9)
+  utimesSync('results/wait/runs.dat', 0, 0)
+  expect((await sweep()).err).toContain('still has long.csv of the earlier results')
+  await run('export wait.yaml --long')
+  expect((await sweep()).err).not.toContain('earlier results')
+})
+
+it('merges the shards with the most replications, whatever their dates', async () => {
+  for (const shard of ['1/2', '2/2']) await run(`sweep wait.yaml --replications 7 --shard ${shard} --jobs 1`)
+  utimesSync('results/wait/manifest.json', 2e9, 2e9)
+  expect((await run('merge wait.yaml')).out).toContain('7 replications')
+})
+
 it('keeps the replications that extend has added', { tags: 'long' }, async () => {
   // As a process, so that the manifest has its command line.
   execFileSync(process.execPath, [join(distRoot, 'cli/main.js'), 'extend', 'wait.yaml', '--by', '2'], {

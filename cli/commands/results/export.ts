@@ -68,7 +68,7 @@ async function exportRuns(given: string, options: ExportOptions): Promise<void> 
   } else if (options.long === true) {
     const { readRecords } = await import('../../../analysis/csv/files/read-tables.ts')
     const { longText } = await import('../../../analysis/csv/runs-text.ts')
-    const file = options.out ?? join(folder, 'long.csv')
+    const file = options.out ?? outputFile(join(folder, 'long.csv'))
     writeWholeFile(file, longText(study, readRecords(join(folder, 'runs.csv'), study)))
     note(`Written: ${file}`)
   } else {
@@ -95,7 +95,7 @@ async function writeDat(folder: string, out: string | undefined): Promise<void> 
   const { columnsText } = await import('../../../analysis/csv/columns-text.ts')
   const levels = existsSync(join(folder, 'levels.csv')) ? ['levels'] : []
   for (const name of out === undefined ? ['runs', 'summary', ...levels] : ['runs']) {
-    const file = out ?? join(folder, `${name}.dat`)
+    const file = out ?? outputFile(join(folder, `${name}.dat`))
     writeWholeFile(file, columnsText(readLines(join(folder, `${name}.csv`))))
     note(`Written: ${file}`)
   }

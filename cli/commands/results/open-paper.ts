@@ -33,5 +33,5 @@ export async function paperOf(given: string): Promise<OpenPaper | undefined> {
   }
   checkPanels(file, described)
   const { name, title, figures } = file
-  return { name, title, figures, studies, version, folder: join('results', name) }
+  return { name, title, file: given, figures, studies, version, folder: join('results', name) }
 }

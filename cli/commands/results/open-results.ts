@@ -11,15 +11,14 @@ import { list } from '../../../analysis/words.ts'
 import { packageVersion } from '../../../models/framework/package-root.ts'
 import { commandLine, settingWords } from '../../../analysis/command-line.ts'
 import type { Results } from '../../../analysis/manifest.ts'
-import { beginsWith, holdsResults } from '../../../analysis/own-files.ts'
-import { paperFile } from '../../../analysis/pack/layout.ts'
+import { holdsPaper } from '../../../analysis/own-files.ts'
 import type { StudyFile } from '../../../experiments/study/files/bundled.ts'
 import { parseQuantity } from '../../../models/framework/values/quantity.ts'
 import { note, warn } from '../../terminal/terminal.ts'
 
 /** Whether an argument is a paper file, or the folder of a paper. */
 export async function isPaper(given: string): Promise<boolean> {
-  if (beginsWith(join(given, paperFile), /"meanwhile\/paper@/)) return !holdsResults(given)
+  if (holdsPaper(given)) return true
   return /\.ya?ml$/i.test(given) && (await import('../../../experiments/study/files/paper-file.ts')).isPaperFile(given)
 }
 

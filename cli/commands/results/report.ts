@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { outputFile } from '../../options/options.ts'
 import { parseQuantity } from '../../../models/framework/values/quantity.ts'
 import type { Command } from '../../options/command.ts'
@@ -18,9 +19,11 @@ export function addReport(program: Command): void {
 async function report(folder: string, { out }: { out?: string }): Promise<void> {
   const { writeReport, writePaperReport } = await import('../../../analysis/report/write-report.ts')
   const paper = await paperOf(folder)
-  const { path, warnings, missing } = await (paper === undefined
-    ? writeReport(await openResults(folder), out, parseQuantity)
-    : writePaperReport(paper, out, parseQuantity))
+  const opened = paper ?? (await openResults(folder))
+  if (out === undefined) outputFile(join(opened.folder, 'report.html'))
+  const { path, warnings, missing } = await ('manifest' in opened
+    ? writeReport(opened, out, parseQuantity)
+    : writePaperReport(opened, out, parseQuantity))
   print(path)
   warnings.forEach(warn)
   if (missing > 0) process.exitCode = exitCodes.incomplete

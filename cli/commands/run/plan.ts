@@ -50,6 +50,7 @@ export function addPlan(program: Command): void {
       '--out <file>',
       'write a study file that compares the current and the recommended sizes under the peak load, and chart the fraction of successful requests over time',
     )
+    .takes('force')
   addSearchOptions(command)
     .takes('json', 'jobs', 'memory')
     .examples([

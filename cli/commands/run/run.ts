@@ -29,6 +29,7 @@ import {
   doubtsOfStudy,
   fraction,
   outputFile,
+  outputParser,
   positiveInteger,
   settingOf,
   type SettingOptions,
@@ -85,7 +86,7 @@ export function addRun(program: Command): void {
     .option(
       '--trace-code <file>',
       'write the log, calls and timers of your code in one run (- for the terminal), and show what a request waited for',
-      (path) => (path === '-' ? path : outputFile(path)),
+      outputParser((path) => (path === '-' ? path : outputFile(path))),
     )
     .option(
       '--messages <file>',
@@ -145,10 +146,10 @@ const sampleShare = (text: string): number => (['1', '100%'].includes(text) ? 1 
 const rowsOption = (flags: string, description: string): Option =>
   new Option(flags, description).argParser(csvFile).conflicts(['real', 'untilEvent'])
 
-function messagesFile(path: string): string {
+const messagesFile = outputParser((path) => {
   if (/^\.(?:csv|svg|pdf|png)$/i.test(extname(path))) return outputFile(path)
   throw new InvalidArgumentError('Expected a name that ends in .csv, or in .svg, .pdf or .png for a sequence diagram.')
-}
+})
 
 function timeWindow(text: string): [number, number] {
   const times = text.split('..').map((one) => caught(Error, () => parseTime(one.trim())))

@@ -19,7 +19,7 @@ export async function runSweep(
   out: string,
   options: ExecutorChoice &
     Partial<Pick<VariantOptions, 'again' | 'command' | 'automatic'>> &
-    Pick<SweepOptions, 'leastDetail'>,
+    Pick<SweepOptions, 'leastDetail' | 'paper'>,
   given?: Executor,
 ): Promise<SweepResult> {
   const { command = givenCommand() } = options
@@ -42,7 +42,7 @@ export async function runSweep(
       await threads?.close?.()
     }
   }
-  const { fresh, shard, reuse, sameCode, automatic, leastDetail } = options
+  const { fresh, shard, reuse, sameCode, automatic, leastDetail, paper } = options
   const chosen = {
     out,
     fresh,
@@ -51,6 +51,7 @@ export async function runSweep(
     sameCode,
     automatic,
     leastDetail,
+    paper,
     command,
     notice: (text: string) => note(ofVariant(study, text)),
   }

@@ -1,8 +1,10 @@
 import { join } from 'node:path'
+import { deleteResults } from '../../../analysis/atomic-file.ts'
 import { commandLine, type Settings, settingWords } from '../../../analysis/command-line.ts'
 import { resultsOf } from '../../../analysis/manifest.ts'
 import { paperTexts, studiesFolder } from '../../../analysis/pack/layout.ts'
-import { checkPaperFolder, drawPaper, writeTexts } from '../../../analysis/paper/paper.ts'
+import { checkPaperFolder } from '../../../analysis/paper/paper-folder.ts'
+import { drawPaper, writeTexts } from '../../../analysis/paper/paper.ts'
 import { buildId } from '../../../experiments/inputs/build-id.ts'
 import { checkRoom } from '../../../experiments/run/sweep/check-room.ts'
 import { refuseMistakesOfStudy } from '../../../experiments/study/factors/stated-values.ts'
@@ -21,8 +23,8 @@ import { ownFolder } from './own-folder.ts'
 export async function sweepPaper(
   given: string,
   set: Settings,
-  out: string | undefined,
-  sweepOne: (study: string, options: { out: string; command: string }) => Promise<boolean>,
+  { out, fresh = false, plan = false }: { readonly out?: string; readonly fresh?: boolean; readonly plan?: boolean },
+  sweepOne: (study: string, options: { out: string; command: string; paper: string }) => Promise<boolean>,
 ): Promise<void> {
   const file = readPaperFile(given)
   const { name, title, figures } = file
@@ -42,19 +44,20 @@ export async function sweepPaper(
     file,
     listed.map(({ description }) => description),
   )
-  checkPaperFolder({ folder, figures })
+  checkPaperFolder({ name, file: given, folder, figures }, fresh && out !== undefined)
+  if (fresh && !plan) deleteResults(folder, () => true)
   let isComplete = true
   for (const study of listed) {
     // Other commands find the file of a study by the command in its manifest.
     const options = [...settingWords(withoutCredentials(set)), ...(out === undefined ? [] : ['--out', study.folder])]
     const command = commandLine(['meanwhile', 'sweep', study.given, ...options])
-    isComplete = (await sweepOne(study.given, { out: study.folder, command })) && isComplete
+    isComplete = (await sweepOne(study.given, { out: study.folder, command, paper: folder })) && isComplete
     if (process.exitCode === exitCodes.interrupted) return
     print('')
   }
   if (!isComplete) return
   const studies = listed.map((study) => ({ name: study.name, ...resultsOf(study.folder) }))
-  const paper = { name, title, folder, figures, studies, version: packageVersion() }
+  const paper = { name, title, file: given, folder, figures, studies, version: packageVersion() }
   const warnings = writeTexts(paper)
   const drawn = await interruptible((signal) => drawPaper(paper, { build: buildId(), signal }))
   if (drawn.length < figures.length) return stop('Stopped; run the same command to draw the other figures.')

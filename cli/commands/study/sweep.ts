@@ -35,6 +35,8 @@ interface SweepCommandOptions extends ExecutorChoice, Omit<SettingOptions, 'vary
   allocation?: string
   /** For the manifest, in place of the command line. */
   command?: string
+  /** The folder of the paper that the study is swept for. */
+  paper?: string
 }
 
 export function addSweep(program: Command): void {
@@ -108,7 +110,7 @@ async function sweep(name: string, given: SweepCommandOptions): Promise<void> {
   const [ofOne] = Object.entries({ vary: vary[0], metric, real, budget, allocation }).find(([, value]) => value) ?? []
   if (ofOne !== undefined) throw new Error(`--${ofOne} is for one study, and ${name} is a paper.`)
   const { sweepPaper } = await import('./sweep-paper.ts')
-  await sweepPaper(name, overridesOf(given), given.out, (study, own) => sweepStudy(study, { ...given, ...own }))
+  await sweepPaper(name, overridesOf(given), given, (study, own) => sweepStudy(study, { ...given, ...own }))
 }
 
 /** @returns whether the study now has all its results */

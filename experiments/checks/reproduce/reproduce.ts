@@ -15,6 +15,7 @@ import { runColumns } from '../../../analysis/csv/run-row.ts'
 import { runCells, runsText } from '../../../analysis/csv/runs-text.ts'
 import { numberIn } from '../../../analysis/doubts.ts'
 import { chartFiles, type Manifest, readManifest, resultsOf } from '../../../analysis/manifest.ts'
+import { hasText } from '../../../analysis/own-files.ts'
 import { paperFile, paperTexts } from '../../../analysis/pack/layout.ts'
 import type { Paper } from '../../../analysis/paper/paper.ts'
 import type { Quantity, RunRecord, StudyDescription, Variant } from '../../../analysis/record.ts'
@@ -272,7 +273,7 @@ function text(cell: unknown): string {
 
 export interface Redrawn {
   readonly id: string
-  /** Files that are equal to the byte. */
+  /** Files that are equal to the byte, line ends apart. */
   readonly equal: readonly string[]
   /** Files that differ or are missing. */
   readonly different: readonly string[]
@@ -334,7 +335,7 @@ function compareFiles(
   const names = existsSync(before) ? readdirSync(before).filter((name) => chartOf(name, ids) === id) : []
   if (names.length === 0) return { id, equal: [], different: [`${id}.* (no saved files)`] }
   const same = (name: string): boolean =>
-    existsSync(join(after, name)) && readFileSync(join(before, name)).equals(readFileSync(join(after, name)))
+    existsSync(join(after, name)) && hasText(join(before, name), readFileSync(join(after, name)))
   const equal = names.filter(same)
   const unequal = names.filter((name) => !same(name))
   if (isSameVersion || unequal.length === 0) return { id, equal, different: unequal }

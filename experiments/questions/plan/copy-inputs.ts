@@ -1,5 +1,6 @@
 import { copyFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
+import { hasText } from '../../../analysis/own-files.ts'
 import { folderOfStudy } from '../../study/files/saved-study.ts'
 
 /**
@@ -17,7 +18,7 @@ export function copyInputs(study: string, files: readonly string[], folder: stri
     if (file === studyFile || !existsSync(file)) return []
     if (isAbsolute(path) || path.split(sep)[0] === '..') return [path]
     const copy = join(folder, path)
-    if (existsSync(copy)) return readFileSync(copy).equals(readFileSync(file)) ? [] : [path]
+    if (existsSync(copy)) return hasText(copy, readFileSync(file)) ? [] : [path]
     mkdirSync(dirname(copy), { recursive: true })
     copyFileSync(file, copy)
     return []

@@ -1,7 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeOrDelete, writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { networksFile, networksText } from '../../../analysis/chart/map/networks.ts'
+import { hasText } from '../../../analysis/own-files.ts'
 import { mappedNetworks } from '../../study/charts/maps.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import type { Findings } from './findings.ts'
@@ -20,7 +20,7 @@ export function saveNetworks(
   const path = join(folder, networksFile)
   const text = networksText(networks)
   if (networks.length === 0) writeOrDelete(path, undefined)
-  if (networks.length === 0 || (existsSync(path) && readFileSync(path, 'utf8') === text)) return false
+  if (networks.length === 0 || hasText(path, text)) return false
   writeWholeFile(path, text)
   return true
 }

@@ -1,9 +1,12 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { isOfPolicy } from '../../../models/framework/model/policy/policy.ts'
 import { list } from '../../../analysis/words.ts'
 import { outdatedFiles } from '../../../analysis/outdated-files.ts'
+import { hasText } from '../../../analysis/own-files.ts'
+import { deleteFilesOfStudy, papersWith } from '../../../analysis/paper/paper-folder.ts'
+import { checkFolder, tableNames } from '../../../analysis/write-guard.ts'
 import { writeOrDelete, writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { saveMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
@@ -55,6 +58,7 @@ import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
 import { runStudy, type StudyOptions, type StudyRuns } from './run-study.ts'
 import { lookForOtherCode } from './runs-of-other-code.ts'
+import { updatePaper } from './update-paper.ts'
 import { saveNetworks } from './save-networks.ts'
 import { lengthAdvice } from '../../../analysis/longer-runs.ts'
 import { untestedWarnings } from '../precision/unsettled.ts'
@@ -74,6 +78,8 @@ export interface SweepOptions extends Omit<StudyOptions, 'store' | 'onRun' | 'lo
   readonly reuse?: readonly string[] | undefined
   /** Use saved runs of other code too, once a sample of them has been done again and has given the same results. */
   readonly sameCode?: boolean | undefined
+  /** @internal The folder of a paper that the caller draws itself, after all its studies. */
+  readonly paper?: string | undefined
 }
 
 export interface SweepResult extends Omit<StudyRuns, 'allocation'> {
@@ -222,7 +228,7 @@ function commonCodeHash(journal: Journal, records: readonly RunRecord[], out: st
 }
 
 /**
- * Writes the tables, the manifest and the charts.
+ * Writes the tables, the manifest and the charts, and updates the papers that have the study.
  * @returns what the user should know of these files
  */
 export async function writeResults(
@@ -230,15 +236,17 @@ export async function writeResults(
   texts: { readonly runs: string; readonly summary: string },
   formulas: readonly FormulaRow[],
   codeHash: string | undefined,
-  { out, command, automatic, signal }: Pick<SweepOptions, 'out' | 'command' | 'automatic' | 'signal'>,
+  { out, command, automatic, signal, paper }: Pick<SweepOptions, 'out' | 'command' | 'automatic' | 'signal' | 'paper'>,
 ): Promise<string[]> {
   const summaryFile = join(out, 'summary.csv')
-  // Its time of change tells which figures and exports are out of date.
-  if (!existsSync(summaryFile) || readFileSync(summaryFile, 'utf8') !== texts.summary) {
-    writeWholeFile(summaryFile, texts.summary)
-    // `pack` has measured how long the earlier runs take.
-    writeOrDelete(join(out, 'cost.json'), undefined)
-  }
+  const isChanged = !hasText(summaryFile, texts.summary)
+  const papers = papersWith(out).map((folder) => ({
+    folder,
+    deleted: isChanged ? deleteFilesOfStudy(folder, out) : [],
+  }))
+  writeWholeFile(summaryFile, texts.summary)
+  // `pack` has measured how long the earlier runs take.
+  if (isChanged) writeOrDelete(join(out, 'cost.json'), undefined)
   // After the summary: new runs beside an old summary, as a crash could leave them, would look like a further change.
   writeWholeFile(join(out, 'runs.csv'), texts.runs)
   writeWholeFile(join(out, 'estimates.csv'), estimatesText(study, summary))
@@ -250,6 +258,11 @@ export async function writeResults(
   writeOrDelete(join(out, 'distributions.csv'), counts.length > 0 ? distributionsText(study, counts) : undefined)
   // `meanwhile best` writes this file after the sweep.
   writeOrDelete(join(out, bestFile), undefined)
+  // No other table may remain for commands to read, but for the two that are written after the sweep.
+  checkFolder(
+    out,
+    tableNames.filter((name) => ![bestFile, 'effects.csv'].includes(name)),
+  )
   writeManifest(
     out,
     buildManifest({
@@ -261,6 +274,8 @@ export async function writeResults(
     }),
   )
   const doubts = outdatedWarnings(out)
+  for (const { folder, deleted } of papers)
+    for (const warning of await updatePaper(folder, deleted, paper, signal)) doubts.push(warning)
   if (study.charts.length === 0) return doubts
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   const drawn = await drawCharts(out, { build: buildId(), onlySvg: automatic !== undefined, signal })

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
-import { noteInput } from '../../../analysis/write-guard.ts'
+import { noteInput, refuseNamedOutput } from '../../../analysis/write-guard.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
 import { listModels, loadModel, UnknownModelError } from '../../../models/framework/catalogue/registry.ts'
 import { onlyData, textProblem } from '../../inputs/measurements/files/data-texts.ts'
@@ -155,11 +155,18 @@ export function describing(folder: string): StudyLibrary {
   }
 }
 
+function sourceText(file: string): string {
+  return readable('', relative('.', file), () => {
+    refuseNamedOutput(file)
+    return readFileSync(file, 'latin1')
+  })
+}
+
 /** Hashes of files by `./path` from a folder, the same on every machine. */
 function hashesOf(folder: string, files: ReadonlySet<string>): Record<string, string> {
   const entries = [...files].map((file) => [
     `./${relative(folder, file).replaceAll('\\', '/')}`,
-    shortHash(readFileSync(file, 'latin1').replaceAll('\r\n', '\n'), 16),
+    shortHash(sourceText(file).replaceAll('\r\n', '\n'), 16),
   ])
   return Object.fromEntries(entries.toSorted(([a], [b]) => (a! < b! ? -1 : 1)))
 }
@@ -171,6 +178,7 @@ export function readTextFile(file: string, what: string, shown = file): string {
     if (problem !== undefined) throw new Error(`it ${problem}`)
     // A sweep may add levels to the study that it has saved itself.
     if (originOf(file) === undefined) noteInput(file)
+    else refuseNamedOutput(file)
     return readFileSync(file)
   })
   return textOfFile(bytes, failIn(shown))

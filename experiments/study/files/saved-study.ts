@@ -6,6 +6,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { hashOfText } from '../../../analysis/own-files.ts'
 import { claimFolder } from '../../../analysis/write-guard.ts'
 
 export const savedStudyName = 'study.yaml'
@@ -17,6 +18,8 @@ interface Origin {
   readonly folder: string
   /** That of the study beside it. */
   readonly format?: number
+  /** That of the study as it was saved. It shows an edit in a folder that has lost its list of files. */
+  readonly hash?: string
 }
 
 const format = 2
@@ -58,10 +61,13 @@ export interface StudyToSave {
 }
 
 export function saveStudy(results: string, { name, text, folder }: StudyToSave): void {
-  const origin: Origin = { name, folder: relative(results, folder).replaceAll('\\', '/') || '.', format }
+  const file = join(results, savedStudyName)
+  const isSaved = hasSameText(results, text)
+  const hash = (isSaved ? originOf(file)?.hash : undefined) ?? hashOfText(text)
+  const origin: Origin = { name, folder: relative(results, folder).replaceAll('\\', '/') || '.', format, hash }
   claimFolder(results)
   writeWholeFile(join(results, originName), `${JSON.stringify(origin)}\n`)
-  if (!hasSameText(results, text)) writeWholeFile(join(results, savedStudyName), text)
+  if (!isSaved) writeWholeFile(file, text)
 }
 
 /** The text of the study in a results folder; undefined if it has none. */
