@@ -19,7 +19,7 @@ export async function runSweep(
   out: string,
   asked: ExecutorChoice &
     Partial<Pick<VariantOptions, 'again' | 'command' | 'automatic'>> &
-    Pick<SweepOptions, 'leastDetail'>,
+    Pick<SweepOptions, 'leastDetail' | 'paper'>,
   given?: Executor,
 ): Promise<SweepResult> {
   const options = await withIncluded(asked, [study])
@@ -43,7 +43,7 @@ export async function runSweep(
       await threads?.close?.()
     }
   }
-  const { fresh, shard, reuse, sameCode, automatic, leastDetail } = options
+  const { fresh, shard, reuse, sameCode, automatic, leastDetail, paper } = options
   const chosen = {
     out,
     fresh,
@@ -52,6 +52,7 @@ export async function runSweep(
     sameCode,
     automatic,
     leastDetail,
+    paper,
     command,
     notice: (text: string) => note(ofVariant(study, text)),
   }

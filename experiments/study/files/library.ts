@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
-import { noteInput } from '../../../analysis/write-guard.ts'
+import { noteInput, refuseNamedOutput } from '../../../analysis/write-guard.ts'
 import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
 import { listModels, loadModel, UnknownModelError } from '../../../models/framework/catalogue/registry.ts'
@@ -161,10 +161,17 @@ export function describing(folder: string): StudyLibrary {
   }
 }
 
+function sourceText(file: string): string {
+  return readable('', relative('.', file), () => {
+    refuseNamedOutput(file)
+    return readFileSync(file, 'latin1')
+  })
+}
+
 /** The `sourcesOfCode` of some boxes, the same on every machine. */
 function sourcesOf(boxes: readonly CodeBox[], folder: string, files: ReadonlySet<string>): Record<string, string> {
   const pathOf = (file: string): string => `./${relative(realpathSync(folder), file).replaceAll('\\', '/')}`
-  const hashOf = (file: string): string => shortHash(readFileSync(file, 'latin1').replaceAll('\r\n', '\n'), 16)
+  const hashOf = (file: string): string => shortHash(sourceText(file).replaceAll('\r\n', '\n'), 16)
   const hidden = boxes.flatMap(({ secretFiles = {} }) => Object.entries(secretFiles))
   const sources = new Map([
     ...Array.from(files, (file) => [pathOf(file), hashOf(file)] as const),
@@ -180,6 +187,7 @@ export function readTextFile(file: string, what: string, shown = file): string {
     if (problem !== undefined) throw new Error(`it ${problem}`)
     // A sweep may add levels to the study that it has saved itself.
     if (originOf(file) === undefined) noteInput(file)
+    else refuseNamedOutput(file)
     return readFileSync(file)
   })
   return textOfFile(bytes, failIn(shown))
