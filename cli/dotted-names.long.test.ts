@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { sqlText, withDuckDb } from '../analysis/query/duckdb.ts'
 import { runHere as run } from './testing/run-here.ts'
 
 const hasDuckDb = await import('@duckdb/node-api').then(
@@ -176,9 +177,10 @@ describe('names with dots', () => {
     ).toMatch(/^n\n1\n/)
     expect(await asked('select web.copies from runs')).toContain('the column of web.copies is web_copies')
     await run('export', at('results/site'), '--parquet')
-    expect(await asked(`select max(web_copies) as n, max(web) as m from '${at('results/site/runs.parquet')}'`)).toBe(
-      'n,m\n4,1\n',
-    )
+    const ofParquet = `select max(web_copies), max(web) from ${sqlText(at('results/site/runs.parquet'))}`
+    expect(await withDuckDb(async (database) => (await database.runAndReadAll(ofParquet)).getRowsJS())).toEqual([
+      [4, 1n],
+    ])
   })
 
   it('go through extend, shards, merge, rerun and pack', async () => {

@@ -21,7 +21,7 @@ export type Cell = PlainValue | null
  * function call, a link to another program or arithmetic, so `+batching` does not.
  * @source OWASP, CSV Injection
  */
-const formula = /^'*(?:[=@].|[-+](?:.*(?:\w\(|[|!])|[\d\s.()]+[-+*/^&]))/s
+export const formula = /^'*(?:[=@].|[-+](?:.*(?:\w\(|[|!])|[\d\s.()]+[-+*/^&]))/s
 
 /** The text of a cell without the apostrophe that `csvText` puts before a formula. */
 export const unescaped = (cell: string): string => (cell[0] === "'" && formula.test(cell) ? cell.slice(1) : cell)

@@ -1,4 +1,5 @@
-import type { DuckDBConnection, DuckDBResultReader, StatementType } from '@duckdb/node-api'
+import { join } from 'node:path'
+import type { DuckDBConnection } from '@duckdb/node-api'
 import { AnalysisError } from '../errors.ts'
 
 /** Loads the package; a test puts one in its place that is not there. */
@@ -34,56 +35,32 @@ export async function withDuckDb<T>(
   return await task(connection)
 }
 
-/** Kinds of statements that write files, or hide another that may, by their number in DuckDB. */
-const writing = new Map<StatementType, string>([
-  [6, 'PREPARE'],
-  [8, 'EXECUTE'],
-  [11, 'COPY'],
-  [16, 'EXPORT'],
-  [25, 'ATTACH'],
-])
-
-function refuseWriting(word: string | undefined): void {
-  if (word === undefined) return
-  throw new AnalysisError(
-    `${word.toUpperCase()} writes files, but queries are read-only. To save the result, use --csv > answer.csv, or --parquet answer.parquet.`,
-  )
+/**
+ * From here on, no statement can read or write a file outside of one folder, load an extension, or change a setting.
+ * @param folder for DuckDB's temporary files and for an answer. It must hold nothing that is to be kept
+ */
+export async function confine(connection: DuckDBConnection, folder: string): Promise<void> {
+  await connection.run(`
+    SET temp_directory = ${sqlText(join(folder, 'spilled'))};
+    SET allowed_directories = [${sqlText(folder)}];
+    SET enable_external_access = false;
+    SET lock_configuration = true`)
 }
 
 /**
- * Checks what the kinds of statements do not show in time: `COPY ... TO` in a WITH or an EXPLAIN, and `EXPORT`, which
- * makes its folder when it is prepared. DuckDB splits the text, so that comments and strings are what it takes them for.
- * @returns the text up to its last token, without the semicolons and comments after that
- * @throws AnalysisError if the query is empty, or writes files in one of these ways
+ * A query without the semicolons and comments at its end, so that it can stand in brackets.
+ * @throws AnalysisError if nothing is left
  */
-export async function checkedQuery(connection: DuckDBConnection, sql: string): Promise<string> {
+export async function trimmedQuery(connection: DuckDBConnection, sql: string): Promise<string> {
   const tokens = await connection.runAndReadAll(
-    "SELECT lower(word), start + strlen(word)::INT FROM sql_tokenize($1) WHERE token_type <> 'COMMENT' AND word <> ';'",
+    "SELECT max(start + strlen(word))::INT FROM sql_tokenize($1) WHERE token_type <> 'COMMENT' AND word <> ';'",
     [sql],
   )
-  const [words = [], byteEnds = []] = tokens.getColumnsJS() as [string[]?, number[]?]
-  if (words.length === 0) throw new AnalysisError('The query is empty; expected SQL, such as: select * from runs')
-  const lastTo = words.findLastIndex((word, i) => word === 'to' && words[i - 1] !== 'similar')
-  refuseWriting(
-    words.find((word, i) => (word === 'copy' && i < lastTo) || (word === 'export' && words[i + 1] === 'database')),
-  )
-  return Buffer.from(sql).toString('utf8', 0, byteEnds.at(-1))
-}
-
-/**
- * Runs statements that only read files, and gives the answer of the last.
- * @throws AnalysisError for one that writes; those before it can have changed nothing outside of the database
- */
-export async function readWith(connection: DuckDBConnection, sql: string): Promise<DuckDBResultReader | undefined> {
-  await checkedQuery(connection, sql)
-  const statements = await connection.extractStatements(sql)
-  let answer: DuckDBResultReader | undefined
-  for (let i = 0; i < statements.count; i++) {
-    const statement = await statements.prepare(i)
-    refuseWriting(writing.get(statement.statementType))
-    answer = await statement.runAndReadAll()
-  }
-  return answer
+  const byteLength = tokens.value(0, 0) as number | null
+  if (byteLength === null) throw new AnalysisError('The query is empty; expected SQL, such as: select * from runs')
+  // The end that is cut off may be a comment that is not closed.
+  await connection.extractStatements(sql)
+  return Buffer.from(sql).toString('utf8', 0, byteLength)
 }
 
 /** A text as an SQL literal. */

@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { writeWholeFile } from '../atomic-file.ts'
 import { runsText } from '../csv/runs-text.ts'
@@ -9,6 +9,7 @@ import { buildManifest, writeManifest } from '../manifest.ts'
 import type { StudyDescription } from '../record.ts'
 import { sampleRuns, sampleStudy } from '../testing/sample-study.ts'
 import { summarise } from '../summary.ts'
+import { sqlText, withDuckDb } from './duckdb.ts'
 import { queryResults, writeParquet } from './query.ts'
 import { resultsFolders } from './results-folders.ts'
 
@@ -42,6 +43,12 @@ function results(name: string, study: StudyDescription = { ...sampleStudy, name 
   )
   return folder
 }
+
+/** The rows of a query on a Parquet file, in a database that is not confined. */
+const fromParquet = (file: string, columns = '*'): Promise<unknown> =>
+  withDuckDb(async (connection) =>
+    (await connection.runAndReadAll(`select ${columns} from ${sqlText(file)}`)).getRowsJS(),
+  )
 
 describe.skipIf(!hasDuckDb)('a query', () => {
   it('sees the runs of several folders', async () => {
@@ -93,15 +100,14 @@ describe.skipIf(!hasDuckDb)('a query', () => {
     const file = join(root, 'new', 'runs.parquet')
     await writeParquet(file, 'select * from runs;', folders)
     expect(readFileSync(file).subarray(0, 4).toString()).toBe('PAR1')
-    const { rows } = await queryResults(`select count(*), max(servers) from '${file}'`, folders)
-    expect(rows).toEqual([[24, 2]])
+    expect(await fromParquet(file, 'count(*), max(servers)')).toEqual([[24n, 2]])
   })
 
   it('can be kept whatever remarks it has', async () => {
     const file = join(root, 'remarks.parquet')
     const sql = "select '-- no remark' as text, count(*) as n -- of all\nfrom runs; /* all */ -- the end"
     await writeParquet(file, sql, folders)
-    expect((await queryResults(`from '${file}'`, folders)).rows).toEqual([['-- no remark', 24]])
+    expect(await fromParquet(file)).toEqual([['-- no remark', 24n]])
   })
 
   it('has a column for each name, though SQL takes names for equal in any case', async () => {
@@ -125,7 +131,7 @@ describe.skipIf(!hasDuckDb)('a query', () => {
     ])
     const file = join(root, 'cases.parquet')
     await writeParquet(file, 'from runs', [folder])
-    expect(await ask(`select sum(webServer_load), sum(webserver_load_2) from '${file}'`)).toEqual([[12, 24]])
+    expect(await fromParquet(file, 'sum(webServer_load), sum(webserver_load_2)')).toEqual([[12, 24]])
   })
 
   it('tells what is wrong with the SQL, and which tables there are', async () => {
@@ -142,35 +148,81 @@ describe.skipIf(!hasDuckDb)('a query', () => {
       await expect(queryResults(sql, folders)).rejects.toThrow('The query is empty; expected SQL, such as: select')
   })
 
-  it('writes no file, not even behind another statement', async () => {
-    const file = join(root, 'mine.csv')
-    for (const sql of [`copy (from runs) to '${file}'`, `create table t as from runs; copy t to '${file}'`])
-      await expect(queryResults(sql, folders)).rejects.toThrow(
-        'COPY writes files, but queries are read-only. To save the result',
-      )
-    await expect(queryResults(`explain analyze copy (from runs) to '${file}'`, folders)).rejects.toThrow('COPY writes')
-    await expect(queryResults(`prepare p as copy (from runs) to '${file}'`, folders)).rejects.toThrow('COPY writes')
-    await expect(queryResults('prepare p as from runs', folders)).rejects.toThrow('PREPARE writes')
-    await expect(queryResults(`attach '${file}' as mine`, folders)).rejects.toThrow('ATTACH writes files')
-    const inWith = `with c as (copy (select 1 x) to '${file}') select 1`
-    for (const sql of [inWith, `explain (analyze) copy runs to '${file}'`, `explain analyse copy runs to '${file}'`])
-      await expect(queryResults(sql, folders)).rejects.toThrow('COPY writes')
-    for (const sql of [inWith, `copy runs to '${file}'`])
-      await expect(writeParquet(join(root, 'mine.parquet'), sql, folders)).rejects.toThrow('COPY writes')
-    await expect(queryResults(`export database '${file}'`, folders)).rejects.toThrow('EXPORT writes')
-    expect(existsSync(file)).toBe(false)
-    expect((await queryResults(`select max(copy), 'to' from (select 1 as copy)`, folders)).rows).toEqual([[1, 'to']])
-    const { rows } = await queryResults('create table t as from runs; select count(*) from t;', folders)
-    expect(rows).toEqual([[24]])
+  it.each([
+    "copy (from runs) to 'FILE'",
+    "create table t as from runs; copy t to 'FILE'",
+    "copy runs to 'FOLDER/new.csv'",
+    "copy runs to 'FOLDER' (partition_by servers, overwrite)",
+    "explain analyze copy (from runs) to 'FILE'",
+    "prepare p as copy (from runs) to 'FILE'; execute p",
+    "with c as (/* /* */ ' */ copy (select 1 x) to 'FILE') select 1",
+    "select 1) to 'FILE'; copy (select 1",
+    "attach 'FOLDER/new.db' as mine",
+    "export database 'FOLDER/new'",
+    "pragma enable_profiling='json'; set profiling_output='FILE'; select count(*) from runs",
+    "pragma profiling_output='FILE'; pragma enable_profiling='json'; select count(*) from runs",
+    "call enable_profiling(format = 'json', save_location = 'FILE'); select count(*) from runs",
+    "call enable_logging(storage = 'file', storage_path = 'FILE'); select count(*) from runs",
+    "set log_query_path = 'FILE'; select 1",
+    "set enable_external_access = true; copy runs to 'FILE'",
+    "from read_text('FILE')",
+  ])('is refused, and changes no file: %s', async (text) => {
+    const folder = mkdtempSync(join(root, 'mine-'))
+    const file = join(folder, 'notes.json')
+    writeFileSync(file, 'my notes')
+    const sql = text.replaceAll('FILE', file).replaceAll('FOLDER', folder)
+    await expect(queryResults(sql, folders)).rejects.toThrow('DuckDB says')
+    await expect(writeParquet(join(folder, 'answer.parquet'), sql, folders)).rejects.toThrow('DuckDB says')
+    expect(readdirSync(folder)).toEqual(['notes.json'])
+    expect(readFileSync(file, 'utf8')).toBe('my notes')
   })
 
+  it('cannot replace the file of its table, and says how to save a result', async () => {
+    const file = join(folders[0]!, 'runs.csv')
+    const before = readFileSync(file, 'utf8')
+    await expect(queryResults(`copy (from runs limit 1) to '${file}' (use_tmp_file false)`, folders)).rejects.toThrow(
+      'cannot read or write files. To save its result, use --csv',
+    )
+    expect(readFileSync(file, 'utf8')).toBe(before)
+  })
+
+  it('may have several statements, and any word as a name', async () => {
+    const ask = async (sql: string): Promise<unknown> => (await queryResults(sql, folders)).rows
+    expect(await ask('select min(replication) as copy, max(servers) as to from runs')).toEqual([[0, 2]])
+    expect(await ask('create table t as from runs; select count(*) from t;')).toEqual([[24]])
+    expect(await ask('prepare p as select count(*) from runs; execute p')).toEqual([[24]])
+  })
+
+  it.each(['servers=many', 'metric=x/load=7', '[a]', '?', '*', "it's", 'back\\[a]'])(
+    'gives the same answer in a folder named %s',
+    async (name) => {
+      const parent = mkdtempSync(join(root, 'names-'))
+      const folder = join(parent, name)
+      cpSync(folders[0]!, folder, { recursive: true })
+      cpSync(folders[1]!, join(parent, 'a'), { recursive: true })
+      for (const table of ['runs', 'summary', 'levels', 'long']) {
+        const sql = `select * exclude (folder) from ${table} order by all`
+        expect(await queryResults(sql, [folder])).toEqual(await queryResults(sql, [folders[0]!]))
+      }
+      const file = join(root, `${basename(parent)}.parquet`)
+      await writeParquet(file, 'from runs', [folder])
+      expect(await fromParquet(file, 'distinct study, max(servers) over (), folder')).toEqual([['a', 2, folder]])
+      rmSync(parent, { recursive: true })
+    },
+  )
+
+  it.each(['=1+1', "'=1+1", "'plain", '@home', '-f(x)'])(
+    'sees the text %s without the escape of the CSV',
+    async (name) => {
+      const folder = results(name)
+      for (const table of ['runs', 'summary', 'long'])
+        expect((await queryResults(`select distinct study from ${table}`, [folder])).rows).toEqual([[name]])
+      rmSync(folder, { recursive: true })
+    },
+  )
+
   it('reads comments and strings as DuckDB does', async () => {
-    const file = join(root, 'hidden.csv')
-    for (const before of ['/* a /* nested */ comment */', "/* /* */ ' */", '-- a line\n']) {
-      const sql = `with c as (${before} copy (select 1 x) to '${file}') select 1`
-      await expect(queryResults(sql, folders)).rejects.toThrow('COPY writes')
-    }
-    expect(existsSync(file)).toBe(false)
+    const file = join(root, 'open.parquet')
     const harmless = `select 'export database', '(copy to', copy similar to 'ä.' from (select 'ä€' as copy); -- copy to`
     expect((await queryResults(harmless, folders)).rows).toEqual([['export database', '(copy to', true]])
     await expect(queryResults('select 1 /* open', folders)).rejects.toThrow('The query cannot be run')

@@ -1,8 +1,9 @@
 /**
- * SQL over results folders. `tables.ts` makes the statements that define the tables which a query names, `duckdb.ts`
- * provides a database in memory, and this file runs the query and rewords DuckDB's errors.
+ * SQL over results folders. `duckdb.ts` provides a database in memory, `tables.ts` loads the tables that a query names,
+ * and this file runs the query and rewords DuckDB's errors.
  *
- * DuckDB is an optional peer, loaded on first use. A query cannot change the results; only `writeParquet` writes.
+ * DuckDB is an optional peer, loaded on first use. It is given no path of the user: it reads copies in a scratch folder,
+ * and its own settings confine the query to that folder. Only `writeParquet` takes a file out of it.
  * @module
  */
 import { join } from 'node:path'
@@ -13,8 +14,8 @@ import { AnalysisError } from '../errors.ts'
 import type { Results } from '../manifest.ts'
 import type { PlainValue } from '../record.ts'
 import { scratchFolder } from '../scratch-folder.ts'
-import { checkedQuery, type LoadDuckDb, readWith, sqlName, sqlText, withDuckDb } from './duckdb.ts'
-import { columnOf, type Copies, dottedNameIn, tableDocs, tableStatements } from './tables.ts'
+import { confine, type LoadDuckDb, sqlName, sqlText, trimmedQuery, withDuckDb } from './duckdb.ts'
+import { columnOf, type CsvCopy, dottedNameIn, loadCopy, tableDocs, viewStatements } from './tables.ts'
 
 /** What a query gave: columns and rows of plain values, null for a missing one. */
 export interface QueryResult {
@@ -23,8 +24,8 @@ export interface QueryResult {
 }
 
 /**
- * Asks results folders a question in SQL (the dialect of DuckDB). The tables are those of `tableDocs`. Nothing is
- * changed: the database lives in memory and only reads the files.
+ * Asks results folders a question in SQL (the dialect of DuckDB). The tables are those of `tableDocs`. They are
+ * loaded into memory, and the query itself can neither read nor write the user's files.
  * @param folders Results folders of one study or several.
  * @throws AnalysisError when DuckDB is not installed, a folder has no sound results, or the SQL cannot be run.
  */
@@ -33,9 +34,10 @@ export async function queryResults(
   folders: readonly (string | Results)[],
   loadDuckDb?: LoadDuckDb,
 ): Promise<QueryResult> {
-  return await withTables(folders, sql, loadDuckDb, async (connection) => {
-    const result = await readWith(connection, sql)
-    return { columns: result?.columnNames() ?? [], rows: result?.getRowsJS().map((row) => row.map(plain)) ?? [] }
+  using scratch = scratchFolder('sql')
+  return await withTables(folders, sql, scratch.path, loadDuckDb, async (connection, query) => {
+    const result = await connection.runAndReadAll(query)
+    return { columns: result.columnNames(), rows: result.getRowsJS().map((row) => row.map(plain)) }
   })
 }
 
@@ -49,42 +51,45 @@ export async function writeParquet(
   folders: readonly (string | Results)[],
   loadDuckDb?: LoadDuckDb,
 ): Promise<void> {
-  using scratch = scratchFolder('parquet')
+  using scratch = scratchFolder('sql')
   const draft = join(scratch.path, 'answer.parquet')
-  await withTables(folders, sql, loadDuckDb, async (connection) => {
-    const query = await checkedQuery(connection, sql)
-    // The end that was cut off may be a comment that is not closed.
-    await connection.extractStatements(sql)
-    await connection.run(`COPY (${query}) TO ${sqlText(draft)} (FORMAT parquet, COMPRESSION zstd)`)
-  })
+  await withTables(folders, sql, scratch.path, loadDuckDb, (connection, query) =>
+    connection.run(`COPY (${query}) TO ${sqlText(draft)} (FORMAT parquet, COMPRESSION zstd)`),
+  )
   writeWholeFile(path, chunksOf(draft))
 }
 
+/** Gives the task a database that has the tables, and is confined to the scratch folder. */
 async function withTables<T>(
   folders: readonly (string | Results)[],
   sql: string,
+  scratch: string,
   loadDuckDb: LoadDuckDb | undefined,
-  task: (connection: DuckDBConnection) => Promise<T>,
+  task: (connection: DuckDBConnection, query: string) => Promise<T>,
 ): Promise<T> {
-  using scratch = scratchFolder('sql')
-  const copies: Copies = { folder: scratch.path, originals: new Map() }
-  const statements = tableStatements(folders, sql, copies)
+  const copies: CsvCopy[] = []
+  const views = viewStatements(folders, sql, { folder: scratch, files: copies })
   return await withDuckDb(async (connection) => {
-    for (const statement of statements)
-      await connection.run(statement).catch((cause: unknown) => Promise.reject(csvProblem(cause, copies)))
-    return await task(connection).catch((cause: unknown) => Promise.reject(queryProblem(cause, copies, sql, folders)))
+    await confine(connection, scratch)
+    for (const copy of copies)
+      await loadCopy(connection, copy).catch((cause: unknown) => Promise.reject(csvProblem(cause, copy.original)))
+    try {
+      for (const view of views) await connection.run(view)
+      return await task(connection, await trimmedQuery(connection, sql))
+    } catch (cause) {
+      throw queryProblem(cause, sql, folders)
+    }
   }, loadDuckDb)
 }
 
-function queryProblem(
-  cause: unknown,
-  copies: Copies,
-  sql: string,
-  folders: readonly (string | Results)[],
-): AnalysisError {
+function queryProblem(cause: unknown, sql: string, folders: readonly (string | Results)[]): AnalysisError {
   if (cause instanceof AnalysisError) return cause
   const message = messageOf(cause)
-  if (/CSV Error|^Conversion Error: CSV/m.test(message)) return csvProblem(cause, copies)
+  if (message.includes('Permission Error:'))
+    return new AnalysisError(
+      `A query sees only the tables of the results, and cannot read or write files. To save its result, use --csv > answer.csv, or --parquet answer.parquet. DuckDB says: ${message}`,
+      { cause },
+    )
   const dotted = dottedNameIn(sql, folders)
   const tables = Object.entries(tableDocs).map(([name, doc]) => `  ${name}: ${doc}`)
   const text =
@@ -98,18 +103,16 @@ function queryProblem(
 const asTyped = (column: string): string => (column.includes('[') ? sqlName(column) : column)
 
 /** DuckDB's own text goes on with a page of advice about options that a user of ours cannot set. */
-function csvProblem(cause: unknown, { originals }: Copies): AnalysisError {
+function csvProblem(cause: unknown, file: string): AnalysisError {
   const message = messageOf(cause)
+  if (/^(?:Out of Memory|IO) Error/.test(message))
+    return new AnalysisError(`${file} cannot be loaded. DuckDB says: ${message.split('\n')[0]}`, { cause })
   const [first = '', second = '', third = ''] = message.split('\n')
   const line = /Line: (\d+)/.exec(message)?.[1]
-  const file = /(?:^\s*file ?= ?|file ")([^"\n]+)/m.exec(message)?.[1]
-  const where =
-    file === undefined
-      ? ''
-      : `${originals.get(file.trim()) ?? file.trim()}${line === undefined ? '' : `, line ${line}`}: `
+  const where = line === undefined ? file : `${file}, line ${line}`
   const said = [first, second, third].filter((text) => text !== '' && !text.startsWith('Possible')).join(' ')
   return new AnalysisError(
-    `${where}the file cannot be read. DuckDB says: ${said} Delete the file and run the study again.`,
+    `${where}: the file cannot be read. DuckDB says: ${said} Delete the file and run the study again.`,
     {
       cause,
     },

@@ -1,6 +1,7 @@
-import { closeSync, fstatSync, openSync, readSync, writeFileSync } from 'node:fs'
+import { closeSync, copyFileSync, fstatSync, openSync, readSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { csvText } from '../csv/csv-text.ts'
+import type { DuckDBConnection } from '@duckdb/node-api'
+import { csvText, formula } from '../csv/csv-text.ts'
 import { readLines, readSummary } from '../csv/files/read-tables.ts'
 import { columnsAfterFactors, columnsBeforeFactors, levelsText } from '../csv/summary-text.ts'
 import { columnsAfterMetrics, columnsBeforeParameters, runColumns } from '../csv/run-row.ts'
@@ -19,19 +20,47 @@ export const tableDocs = {
   long: 'one row per run and metric: the columns of runs, with metric, unit and value in place of the metrics',
 } as const
 
-/** Files written again for DuckDB, in a folder of their own. */
-export interface Copies {
+/** A CSV file that is to become a table of DuckDB. */
+export interface CsvCopy {
+  readonly table: string
+  /** The file of the results. DuckDB would take its path for a pattern, and a folder `a=1` for the value of a column. */
+  readonly original: string
+  /** Where DuckDB reads it. */
+  readonly path: string
+  /** Arguments of `read_csv` that name the columns and give their types. */
+  readonly columns: string
+}
+
+/** The files that some views need, and the scratch folder for their copies. */
+interface Copies {
   readonly folder: string
-  /** The file that each copy stands for. */
-  readonly originals: Map<string, string>
+  readonly files: CsvCopy[]
 }
 
 /**
- * SQL that makes those tables of `tableDocs` that a query names, over some results folders, each with a column `folder`.
- * @param copies Receives rewritten copies of files that are not in the CSV dialect that DuckDB is told to read.
+ * Makes the table of a file, with each text as it was before `csvText` escaped it.
+ * @throws DuckDB's error when the file cannot be parsed
+ */
+export async function loadCopy(connection: DuckDBConnection, { table, path, columns }: CsvCopy): Promise<void> {
+  // Quoting and delimiter are given: guessing them reads the file once more, and may guess wrong.
+  const format = `header = true, delim = ',', quote = '"', escape = '"', new_line = '\\n', hive_partitioning = false`
+  await connection.run(`CREATE TABLE ${table} AS FROM read_csv(${sqlText(path)}, ${format}, ${columns})`)
+  const texts = await connection.runAndReadAll(
+    `SELECT column_name FROM (DESCRIBE ${table}) WHERE column_type = 'VARCHAR'`,
+  )
+  for (const [name] of texts.getRows()) {
+    const column = sqlName(String(name))
+    const isEscaped = `starts_with(${column}, ${sqlText("'")}) AND regexp_matches(${column}, ${sqlText(formula.source)}, 's')`
+    await connection.run(`UPDATE ${table} SET ${column} = ${column}[2:] WHERE ${isEscaped}`)
+  }
+}
+
+/**
+ * SQL that makes those tables of `tableDocs` that a query names, as views over some results folders, each with a column `folder`.
+ * @param copies Receives the files that must be loaded first.
  * @throws AnalysisError when a folder has no manifest, or a file that is needed is not there or cut off.
  */
-export function tableStatements(folders: readonly (string | Results)[], query: string, copies: Copies): string[] {
+export function viewStatements(folders: readonly (string | Results)[], query: string, copies: Copies): string[] {
   const results = folders.map(resultsOf)
   const union = (select: typeof summaryOf): string =>
     results.map(({ folder, manifest }) => select(folder, manifest.study, copies)).join(' UNION ALL BY NAME ')
@@ -71,7 +100,8 @@ function columnsOf(names: readonly string[], others: readonly string[]): Map<str
 
 function runsOf(folder: string, study: StudyDescription, copies: Copies, others: readonly string[] = []): string {
   const columns = columnsOf(runColumns(study), ['folder', ...others])
-  return `SELECT *, ${sqlText(folder)} AS folder FROM ${readCsv(join(folder, 'runs.csv'), columns, runTypes(study), copies)}`
+  const table = tableOf(join(folder, 'runs.csv'), columns, runTypes(study), copies)
+  return `SELECT *, ${sqlText(folder)} AS folder FROM ${table}`
 }
 
 function runTypes({ parameters, factors, metrics }: StudyDescription): Record<string, string> {
@@ -88,20 +118,23 @@ function runTypes({ parameters, factors, metrics }: StudyDescription): Record<st
 }
 
 function summaryOf(folder: string, { factors }: StudyDescription, copies: Copies): string {
-  return estimatesIn(join(folder, 'summary.csv'), folder, factors, copies)
+  return estimatesIn(folder, factors, copies)
 }
 
 /** Made from the summary: published results have no `levels.csv`, nor has a system whose classes no chart uses. */
 function levelsOf(folder: string, study: StudyDescription, copies: Copies): string {
-  const summary = join(folder, 'summary.csv')
-  const copy = join(copies.folder, `${copies.originals.size}.csv`)
-  writeFileSync(copy, levelsText(study, readSummary(summary, { study })))
-  copies.originals.set(copy, summary)
-  return estimatesIn(copy, folder, [...study.factors, ...keysOf(membersOf(study))], copies)
+  const writeLevels = (summary: string, copy: string): void =>
+    writeFileSync(copy, levelsText(study, readSummary(summary, { study })))
+  return estimatesIn(folder, [...study.factors, ...keysOf(membersOf(study))], copies, writeLevels)
 }
 
-/** @param file Has the columns of a summary with these factors. */
-function estimatesIn(file: string, folder: string, factors: readonly Factor[], copies: Copies): string {
+/** @param write Makes a file of the summary that has these factors. */
+function estimatesIn(
+  folder: string,
+  factors: readonly Factor[],
+  copies: Copies,
+  write: WriteCopy = copyAsWritten,
+): string {
   const types: Record<string, string> = {}
   for (const { name, levels } of factors) types[name] = typeOf(levels)
   const numbers = ['estimate', 'ci_low', 'ci_high', 'confidence', 'replications']
@@ -110,7 +143,8 @@ function estimatesIn(file: string, folder: string, factors: readonly Factor[], c
   }
   const names = [...columnsBeforeFactors, ...factors.map(({ name }) => name), ...columnsAfterFactors]
   const columns = columnsOf(names, ['folder'])
-  return `SELECT *, ${sqlText(folder)} AS folder FROM ${readCsv(file, columns, types, copies)}`
+  const table = tableOf(join(folder, 'summary.csv'), columns, types, copies, write)
+  return `SELECT *, ${sqlText(folder)} AS folder FROM ${table}`
 }
 
 function longOf(folder: string, study: StudyDescription, copies: Copies): string {
@@ -132,32 +166,39 @@ function typeOf(levels: readonly PlainValue[] | undefined): string {
 }
 
 /**
+ * Adds a file to those that are to be loaded.
  * @param columns In the order of the file, by the names that they have there.
  * @param types By the same names.
- * @throws AnalysisError when the file is not there, or cut off
+ * @returns The name of its table.
  */
-function readCsv(
-  path: string,
+function tableOf(
+  original: string,
   columns: ReadonlyMap<string, string>,
   types: Readonly<Record<string, string>>,
-  copies: Copies,
+  { folder, files }: Copies,
+  write: WriteCopy = copyAsWritten,
 ): string {
   const names = [...columns.values()].map(sqlText).join(', ')
   const known = Object.entries(types).filter(([, type]) => type !== '')
   const listed = known.map(([name, type]) => `${sqlText(columns.get(name)!)}: ${sqlText(type)}`).join(', ')
-  // Quoting and delimiter are given: guessing them reads the file once more, and may guess wrong.
-  const format = `header = true, delim = ',', quote = '"', escape = '"', new_line = '\\n'`
-  return `read_csv(${sqlText(asWritten(path, copies))}, ${format}, names = [${names}], types = {${listed}})`
+  const table = `loaded_file_${files.length}`
+  const path = join(folder, `${table}.csv`)
+  write(original, path)
+  files.push({ table, original, path, columns: `names = [${names}], types = {${listed}}` })
+  return table
 }
+
+type WriteCopy = (original: string, copy: string) => void
 
 /** Larger files are judged by their first bytes. */
 const LOOKED_AT = 16_777_216
 
 /**
- * A path that DuckDB can read: the file itself if it looks as Meanwhile writes it, or else a rewritten copy. A
- * spreadsheet or editor may have changed separators, line ends or encoding, or added blank rows.
+ * Copies a file if it looks as Meanwhile writes it, or else rewrites it so. A spreadsheet or editor may have changed
+ * separators, line ends or encoding, or added blank rows.
+ * @throws AnalysisError when the file is not there, or cut off
  */
-function asWritten(path: string, copies: Copies): string {
+function copyAsWritten(path: string, copy: string): void {
   let start: Buffer
   let file: number | undefined
   try {
@@ -172,11 +213,8 @@ function asWritten(path: string, copies: Copies): string {
   const text = start.toString('latin1')
   const whole = text.length === LOOKED_AT || text.endsWith('\n')
   const isPlain = whole && /^[^\n]*,/.test(text) && !text.includes('\0') && !/\r|(?:^|\n)[ \t,]*\n/.test(text)
-  if (isPlain && !needsUpgrade(dirname(path))) return path
+  if (isPlain && !needsUpgrade(dirname(path))) return copyFileSync(path, copy)
   const [header, ...rows] = readLines(path)
   const cells = rows.map((row) => row.cells)
-  const copy = join(copies.folder, `${copies.originals.size}.csv`)
   writeFileSync(copy, csvText(header?.cells ?? [], cells))
-  copies.originals.set(copy, path)
-  return copy
 }
