@@ -14,6 +14,19 @@ it.each([
 })
 
 it.each([
+  ['service_ms', 'ms'],
+  ['serviceMs', '[ms]'],
+  ['service [ms]', 'ms'],
+  ['service in milliseconds', 'msec'],
+  ['service_us', 'µs'],
+  ['service_seconds', 's'],
+])('leaves the name %s as it is above its own unit %s', (name, unit) => {
+  expect(read(`id,${name},size_bytes\n,${unit},B\n1,20,5\n2,30,6\n`)).toEqual(
+    read(`id,${name},size_bytes\n1,20,5\n2,30,6\n`),
+  )
+})
+
+it.each([
   ['Load test 5 Jan\nlatency\n12\n', 'latency'],
   ['Results\n\nlatency (ms)\n12\n', 'latency (ms)'],
   ['Load test 5 Jan\nlatency\nms\n12\n', 'latency (ms)'],

@@ -20,6 +20,7 @@ import {
 } from '../../../analysis/csv/table-cells.ts'
 import type { Fail } from '../../../analysis/text-of-file.ts'
 import { columnName, isUnit } from '../../../models/framework/parameters/data/column-name.ts'
+import { caught, ValueProblem } from '../../../models/framework/values/value-problem.ts'
 import { dimensions, readingOf } from '../../../models/framework/values/units.ts'
 import { excerpt } from '../../../models/framework/parameters/data/input-texts.ts'
 import { isDateTime, longestValue } from './date-times.ts'
@@ -89,9 +90,29 @@ function withUnitsInHeader(rows: TableRow[]): TableRow[] {
   const isTimeUnit = (cell: string, i: number): boolean => isUnit(cell, 's') && isValue(rows[2]?.cells[i] ?? '')
   if (!units.some(isTimeUnit) || units.some((cell) => /^[-+]?[\d.]+$/.test(cell))) return rows
   const { cells, line } = rows[0]!
-  const named = (name: string, i: number): string =>
-    isUnit(units[i] ?? '', undefined) && !name.endsWith(`(${units[i]})`) ? `${name} (${units[i]})` : name
+  const named = (name: string, i: number): string => {
+    const unit = units[i] ?? ''
+    if (!isUnit(unit, undefined) || hasUnit(name, unit, cells)) return name
+    return `${name} (${unit})`
+  }
   return [{ cells: cells.map(named), line }, ...rows.slice(2)]
+}
+
+/** Whether the name of a column says a unit already, in any spelling: `service_ms` says `msec`. */
+function hasUnit(name: string, unit: string, header: readonly string[]): boolean {
+  return Object.keys(dimensions).some((base) => {
+    const parts = caught(ValueProblem, () => columnName(name, base, header))
+    if (parts instanceof ValueProblem || parts.unit === undefined) return false
+    return sizeOfUnit(parts.unit, base) === sizeOfUnit(unit, base)
+  })
+}
+
+/** A unit in base units; NaN if it is ambiguous, or of another dimension. */
+function sizeOfUnit(unit: string, base: string): number {
+  const scale = readingOf(unit, base)
+  if (typeof scale !== 'object') return NaN
+  const { numerator = 1, exponent = 0, denominator = 1 } = scale
+  return Number(`${numerator}e${exponent}`) / denominator
 }
 
 /** Whether a cell is a number, with a unit or without, a date or a time: no name of a column. */
