@@ -31,6 +31,18 @@ describe('a count in a study file is refused with its limit', () => {
       `${queue}vary: { servers: [10, 11] }\nrun: { series: { intervals: 5, replications: 1500000 } }`,
       'at most 2000000',
     ],
+    [
+      'runs of a grid',
+      `${queue}vary: { servers: 1..1000, arrivalRate: 1..1999 step 1 }`,
+      'are 19990000 runs; expected at most 2000000',
+    ],
+    ['runs of lhs', `${sampled} lhs(2000000)`, 'are 20000000 runs; expected at most 2000000'],
+    ['runs of morris', `${sampled} morris(1000000)`, 'are 20000000 runs; expected at most 2000000'],
+    [
+      'runs that a condition keeps',
+      `${queue}vary: { servers: [10, 11, 12] }\nwhere: servers > 10\nrun: { replications: 1500000 }`,
+      'are 3000000 runs; expected at most 2000000',
+    ],
     ['levels', `${queue}vary:\n  servers: 10..1000000 step 1`, 'at most 10000 levels'],
     ['points of lhs', `${sampled} lhs(${huge})`, '<= 2000000'],
     ['points of sobol', `${sampled} sobol(${huge})`, '<= 2000000'],
@@ -48,6 +60,24 @@ describe('a count in a study file is refused with its limit', () => {
     expect(code).not.toBe(0)
   })
 })
+
+it.each(['servers.inside', 'queue.length', 'servers.waiting + servers.busy'])(
+  'refuses a huge target of the level %s',
+  async (level) => {
+    const { code, err } = await runHere(
+      'rare',
+      'queueing/mmc',
+      '--level',
+      level,
+      '--to',
+      '1e9',
+      '--out',
+      join(folder, 'rare'),
+    )
+    expect(err).toContain('--to 1e9: expected at most 10000000,')
+    expect(code).toBe(1)
+  },
+)
 
 it('lets the clients of a system have more classes than a metric has levels', () => {
   const mix = Array.from({ length: 250 }, (_, i) => `c${i} 0.4%`).join(', ')

@@ -249,7 +249,8 @@ async function studyOf(
   const controls =
     run.control !== undefined && hasFormulas(model) ? await import('./run-settings/controls.ts') : undefined
   const { design, ...planned } = withFiles(inputReader(library.readText, content.logs), () => {
-    const { points, switches, factors, design } = pointsOf(root, content, model, run.seed, library.readText)
+    const firstRuns = { seed: run.seed, replications: Math.max(run.replications, run.series?.replications ?? 0) }
+    const { points, switches, factors, design } = pointsOf(root, content, model, firstRuns, library.readText)
     checkContradictions(root, content, model, points)
     checkReplaced(root, model, points)
     const { control: named = [], ...others } = run

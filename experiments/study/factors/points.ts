@@ -50,6 +50,7 @@ const complete = ['2k', '2k-p', 'morris']
 /**
  * Makes the design points of a study: design, then `where`, `skip` and `also`, each completed by `fix`, `derive` and the
  * defaults of the model.
+ * @param run its `replications` are the most runs that each design point begins with
  * @param readText finds the file that a design may be in: see `StudyLibrary`
  * @throws {StudyError} for the first problem, with its place
  */
@@ -57,11 +58,17 @@ export function makePoints(
   study: Place,
   content: StudyContent,
   model: Model,
-  seed: string,
+  { seed, replications }: { readonly seed: string; readonly replications: number },
   readText: (path: string) => string | undefined,
 ): StudyPoints {
   const fixed = readValues(study.at('fix'), content.fix, model)
   const design = readDesign(study.at('design'), content)
+  const checkRuns = (points: number): void => {
+    if (points * replications <= countLimits.runs) return
+    const problem = `${points} design points with ${replications} replications are ${points * replications} runs`
+    const place = study.at(content.vary === undefined ? 'design' : 'vary')
+    throw place.keyError(`${problem}; expected at most ${countLimits.runs}. Use fewer replications, or split the study`)
+  }
   let axes: Axis[]
   let made: DesignRows
   if (design.kind === 'file') {
@@ -76,7 +83,9 @@ export function makePoints(
   } else {
     const spans = design.kind !== 'full' && design.kind !== 'one-at-a-time'
     axes = readAxes(study, content, model, spans)
-    made = designRows(study, design, axes, seed)
+    // The rows of a design with conditions must be made to be counted.
+    const hasConditions = content.where !== undefined || content.skip !== undefined
+    made = designRows(study, design, axes, seed, hasConditions ? () => {} : checkRuns)
   }
   const { rows: candidates, coordinates, ...table } = made
   for (const key of ['where', 'skip'] as const) {
@@ -94,6 +103,7 @@ export function makePoints(
   const { rows, pointOf } = design.kind === 'full' ? { rows: rest, pointOf: undefined } : distinct(rest)
   const extra = readAlso(study.at('also'), content, rows, factors)
   const all = [...rows, ...extra]
+  checkRuns(all.length)
   const stated = all.map((row) => filter.given(row))
   const switches = neededSwitches(model, stated)
   const points = all.map((row, i) => resolved(study, content, model, { ...stated[i], ...switches }, row))

@@ -30,14 +30,22 @@ export interface DesignRows {
 }
 
 type Of<K extends DesignContent['kind']> = Extract<DesignContent, { kind: K }>
+type CheckCount = (rows: number) => void
 type Generated = Exclude<DesignContent, { kind: 'file' }>
 
 /**
  * Makes the rows of a design that is not read from a file.
  * @param seed of the study; randomised designs depend on nothing else
+ * @param checkRuns gets the number of rows before any is made, and may refuse it
  * @throws {StudyError} when the factors do not suit the design
  */
-export function designRows(study: Place, design: Generated, axes: readonly Axis[], seed: string): DesignRows {
+export function designRows(
+  study: Place,
+  design: Generated,
+  axes: readonly Axis[],
+  seed: string,
+  checkRuns: CheckCount,
+): DesignRows {
   const place = study.at('design')
   const stream = new RandomStream(`${seed}/design`, design.kind)
   const k = axes.length
@@ -45,24 +53,29 @@ export function designRows(study: Place, design: Generated, axes: readonly Axis[
     throw place.error(`the design "${design.kind}" needs factors; expected some under "vary"`)
   const sampled = (coordinates: readonly (readonly number[])[], closed = false): Assignment[] =>
     coordinates.map((u) => rowOf(axes, (factor, i) => valueAt(factor, u[i]!, closed)))
+  const limited: CheckCount = (count) => {
+    if (count > countLimits.runs)
+      throw place.error(`the design has ${count} points; expected at most ${countLimits.runs}`)
+    checkRuns(count)
+  }
   switch (design.kind) {
     case 'full':
-      return { rows: fullRows(study.at('vary'), axes) }
+      return { rows: fullRows(study.at('vary'), axes, checkRuns) }
     case 'one-at-a-time':
       return { rows: oneAtATime(place.at('base'), design, axes) }
     case '2k':
     case '2k-p':
-      return twoLevelRows(study, design, axes)
+      return twoLevelRows(study, design, axes, limited)
     case 'lhs':
-      limited(place, design.points)
+      limited(design.points)
       return { rows: sampled(latinHypercube(design.points, k, stream)) }
     case 'sobol':
-      limited(place, design.points)
+      limited(design.points)
       if (k > largestSobolDimension)
         throw place.error(`a Sobol design has at most ${largestSobolDimension} factors; this study varies ${k}`)
       return { rows: sampled(sobolPoints(design.points, k, design.shift === false ? undefined : stream)) }
     case 'morris': {
-      limited(place, design.trajectories * (k + 1))
+      limited(design.trajectories * (k + 1))
       const coordinates = morrisTrajectories(design.trajectories, k, design.levels ?? 4, stream)
       return { rows: sampled(coordinates, true), coordinates }
     }
@@ -78,10 +91,11 @@ function rowOf(axes: readonly Axis[], levelOf: (factor: DesignFactor, axis: numb
 }
 
 /** Every combination, the last axis varying fastest. */
-function fullRows(vary: Place, axes: readonly Axis[]): Assignment[] {
+function fullRows(vary: Place, axes: readonly Axis[], checkRuns: CheckCount): Assignment[] {
   const count = axes.reduce((product, [first]) => product * first!.levels.length, 1)
   const expected = `expected at most ${countLimits.runs}. Use fewer levels or split the study`
   if (count > countLimits.runs) throw vary.keyError(`the factors have ${count} combinations; ${expected}`)
+  checkRuns(count)
   return fullFactorial(axes.map((axis) => axis[0]!.levels.map((_, i) => rowOf([axis], ({ levels }) => levels[i]!))))
 }
 
@@ -108,7 +122,12 @@ function baseLevel(base: Place, { name, parameter, levels }: DesignFactor): Plai
   throw base.at(name).wrong(`expected one of the levels ${levels.map((value) => parameter.format(value)).join(', ')}`)
 }
 
-function twoLevelRows(study: Place, design: Of<'2k'> | Of<'2k-p'>, axes: readonly Axis[]): DesignRows {
+function twoLevelRows(
+  study: Place,
+  design: Of<'2k'> | Of<'2k-p'>,
+  axes: readonly Axis[],
+  checkRuns: CheckCount,
+): DesignRows {
   const place = study.at('design')
   const names = axes.map((axis) => axis.map(({ name }) => name).join('+'))
   const named = (members: readonly number[], sign: string): string => members.map((i) => names[i]).join(sign)
@@ -120,12 +139,12 @@ function twoLevelRows(study: Place, design: Of<'2k'> | Of<'2k-p'>, axes: readonl
     throw study.at('vary', odd.name).error(`vary.${odd.name} has ${odd.levels.length} levels; ${expected}`)
   }
   const generators = design.kind === '2k' ? [] : generatorsOf(place, design, names)
+  checkRuns(2 ** (axes.length - generators.length))
   const twoLevel = twoLevelDesign(axes.length, generators)
   if (twoLevel.resolution < 3) {
     const same = named(membersOf(twoLevel.words[0]!), ' and ')
     throw place.error(`these generators confound ${same}; expected distinct products`)
   }
-  limited(place, twoLevel.signs.length)
   const rows = twoLevel.signs.map((signs) => rowOf(axes, (factor, i) => twoLevels(factor)![signs[i]! < 0 ? 0 : 1]))
   const words = generators.map(({ factor, product }) => `${names[factor]} = ${named(product, ' * ')}`)
   return { rows, twoLevel, ...(generators.length > 0 && { generators: words }) }
@@ -154,9 +173,4 @@ function generatorsOf(design: Place, { p, generators }: Of<'2k-p'>, names: reado
     if (members.length < 2) throw place.error(`${place.name} is one factor; ${expected}`)
     return { factor: names.indexOf(name), product: members.map((member) => names.indexOf(member)) }
   })
-}
-
-function limited(design: Place, count: number): void {
-  if (count > countLimits.runs)
-    throw design.error(`the design has ${count} points; expected at most ${countLimits.runs}`)
 }

@@ -40,7 +40,10 @@ export function ofMonitors(built: Built): Quantity[] {
     const isPooled = !isCopy && monitor.name !== group
     const monitorLevels = ofMonitor(group, kindOf(monitor), isPooled)
     const isHidden = isCopy || all.length > 0 || /\.(?:staffed|baulked|reneged|preempted)$/.test(group)
-    return [...all.map((one) => ({ ...one, isHidden: isCopy })), { ...monitorLevels, isHidden }]
+    return [
+      ...all.map((one) => ({ ...one, isHidden: isCopy })),
+      { ...monitorLevels, ...(all.length > 0 && { isPopulation: true }), isHidden },
+    ]
   })
 }
 
@@ -70,7 +73,9 @@ function ofMonitor(group: string, kind: Quantity['kind'], isPooled: boolean): Qu
     : usual === undefined
       ? `the ${kind === 'count' ? 'count' : 'current value'} of that monitor${isPooled ? ', summed over all copies' : ''}`
       : `${usual} ${isPooled ? 'all copies of ' : ''}${owner}`
-  return { name, doc, kind, bind: (built) => sum(follow(built)) }
+  // The level of a container may be a number of bytes.
+  const isPopulation = isAvailability || (usual !== undefined && last !== 'level')
+  return { name, doc, kind, isPopulation, bind: (built) => sum(follow(built)) }
 }
 
 /** What is known of whatever has a queue: a resource, a station, a message queue. */

@@ -27,6 +27,8 @@ export interface Quantity {
   readonly kind: 'state' | 'observation' | 'count' | 'metric'
   /** A base unit such as `s`; absent if unknown. */
   readonly unit?: string
+  /** Whether it is a number of jobs, servers or copies although it has no `unit`. */
+  readonly isPopulation?: boolean
   /** The most that it can be, and why; absent if unknown. */
   readonly limit?: { readonly value: number; readonly reason: string }
   /** Whether lists leave it out, because it is of one copy or has a better name. */

@@ -31,6 +31,9 @@ export interface ParsedQuestion {
   readonly warmUp: number | undefined
 }
 
+/** The highest target of a level that counts jobs, servers or copies. A pilot would take very long to give up a higher one. */
+const mostJobs = 10_000_000
+
 /** @throws when a name or a value cannot be used, or two options contradict each other */
 export function parseQuestion(vocabulary: Vocabulary, words: GivenQuestion): ParsedQuestion {
   const level = readFormula('--level', words.level, 'number', vocabulary)
@@ -44,6 +47,11 @@ export function parseQuestion(vocabulary: Vocabulary, words: GivenQuestion): Par
     before: given(words.before, (before) => readFormula('--before', before, 'boolean', vocabulary)),
     warmUp: given(words.warmUp, (warmUp) => readDuration('--warm-up', warmUp)),
   }
+  const isCount = level.quantities.every(
+    ({ unit, isPopulation }) => isPopulation === true || unit === 'jobs' || unit === 'copies',
+  )
+  if (isCount && Math.abs(read.target) > mostJobs)
+    throw new Error(`--to ${words.to}: expected at most ${mostJobs}, since the level counts jobs, servers or copies.`)
   if (read.within === 0) throw new Error(`--period ${words.within}: expected a duration above 0.`)
   if (read.from === read.target) throw new Error(`--from and --to are both ${read.target}: expected different values.`)
   if (read.from !== undefined && read.before !== undefined)
