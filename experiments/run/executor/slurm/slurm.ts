@@ -35,9 +35,16 @@ export interface SlurmOptions extends Limits {
 const fewestRuns = 20
 /** Milliseconds between polls of the result files. Slurm itself is asked less often. */
 const pollInterval = 250
-const pollsPerStateQuery = 4
 /** Job arrays in a row that may end without a single new result. */
 const mostFruitlessJobs = 3
+
+/**
+ * Milliseconds until the next call of `squeue`, which loads the cluster's controller. The pause grows from a second to
+ * a minute, so that a short array which fails is still noticed soon.
+ * @param queries how often this array has been asked for
+ * @source squeue(1), "Performance"
+ */
+export const pauseAfter = (queries: number): number => Math.min(1000 * 1.5 ** queries, 60_000)
 
 /**
  * Executes runs as a Slurm job array; each task appends to its own results file. The files are the source of truth, not
@@ -79,9 +86,14 @@ async function* jobArray(
   /** Hands over results while the array lives. */
   async function* untilGone(): AsyncGenerator<RunRecord> {
     let gone = false
-    for (let poll = 1; wanted.size > 0; poll++) {
+    let queries = 0
+    for (let waited = 0; wanted.size > 0; waited += pollInterval) {
       // Asked before the last look at the files: what was written until then is seen.
-      if (poll % pollsPerStateQuery === 0) gone = (await jobState(job!, signal)) === 'gone'
+      if (waited >= pauseAfter(queries)) {
+        gone = (await jobState(job!, signal)) === 'gone'
+        queries++
+        waited = 0
+      }
       yield* collect()
       if (gone) return
       await setTimeout(pollInterval, undefined, { signal }).catch(() => {})
