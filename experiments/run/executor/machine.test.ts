@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, expect, it } from 'vitest'
-import { shareOfMachine, threadsOfMachine, type Share } from './machine.ts'
+import { shareOfMachine, threadBudget, threadsOfMachine, type Share } from './machine.ts'
 
 const gibibyte = 2 ** 30
 const whole: Share = { cores: 64, memory: 256 * gibibyte }
@@ -67,4 +67,14 @@ it('starts no more threads than there is memory for', () => {
   expect(threadsOfMachine({ cores: 64, memory: gibibyte })).toBe(4)
   expect(threadsOfMachine({ cores: 2, memory: 64 * gibibyte })).toBe(2)
   expect(threadsOfMachine({ cores: 8, memory: 1000 })).toBe(1)
+})
+
+it.each([
+  [Infinity, undefined, { threads: 8, memory: 1536 }],
+  [8192, undefined, { threads: 7, memory: 292, codeRangeSizeMb: 64 }],
+  [8192, 2048, { threads: 2, memory: 2048, codeRangeSizeMb: 64 }],
+  [600, undefined, { threads: 0, memory: 360, codeRangeSizeMb: 64 }],
+  [-10, undefined, { threads: 0, memory: 64, codeRangeSizeMb: 64 }],
+])('fits eight threads into %d MiB of address space, with the memory %s', (addressSpace, given, budget) => {
+  expect(threadBudget(8, 1.25, given, { memory: 16_384, addressSpace })).toEqual(budget)
 })

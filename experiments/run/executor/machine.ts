@@ -10,6 +10,8 @@ export interface Share {
   readonly memory: number
 }
 
+const mebibyte = 1_048_576
+
 /** Least memory that a thread is given when nobody has said how many there are to be, bytes. */
 const memoryOfThread = 268_435_456
 
@@ -37,6 +39,61 @@ export function shareOfMachine(root = '/', whole = { cores: availableParallelism
 /** Threads that are worth having: one for each core, as far as there is memory for them. */
 export function threadsOfMachine({ cores, memory }: Share = shareOfMachine()): number {
   return Math.max(1, Math.min(cores, Math.floor(memory / memoryOfThread)))
+}
+
+/**
+ * MiB of address space that this process may still reserve under `ulimit -v`; Infinity without such a limit, and on other systems than Linux.
+ * @source proc_pid_limits(5), proc_pid_status(5)
+ */
+export function freeAddressSpace(root = '/'): number {
+  const limit = /^Max address space +(\d+)/m.exec(readIfThere(join(root, 'proc/self/limits')))?.[1]
+  if (limit === undefined) return Infinity
+  const reserved = /^VmSize:\s+(\d+) kB/m.exec(readIfThere(join(root, 'proc/self/status')))?.[1] ?? 0
+  return Number(limit) / mebibyte - Number(reserved) / 1024
+}
+
+/** MiB for the compiled code of a thread, where address space is limited. V8 would reserve 512. */
+export const smallCodeRange = 64
+/**
+ * MiB of address space that a thread with that code range takes beside its old generation. V8 aborts the whole process
+ * if it cannot reserve them, so they are counted beforehand.
+ * @source measured with Node 26 on x86-64: 460 for the first idle thread, and 395 for each further one
+ */
+export const addressSpaceOfThread = 512
+
+/** MiB of a run. Beyond the most, a runaway model keeps a machine busy for minutes. A thread with less than the least hardly starts. */
+const runMemory = { least: 64, most: 4096 }
+
+/** What the worker threads of a command may use. */
+export interface ThreadBudget {
+  /** How many may start. It is 0 if the address space has no room for one. */
+  readonly threads: number
+  /** MiB for a run. */
+  readonly memory: number
+  /** MiB of V8's code range; absent for its default. */
+  readonly codeRangeSizeMb?: number
+}
+
+/**
+ * Shares three quarters of the memory, and of the free address space, among threads.
+ * @param jobs the number of threads that is wanted
+ * @param slack the heap limit of a thread as a multiple of `memory`
+ * @param given MiB for a run, if the user has said so
+ */
+export function threadBudget(
+  jobs: number,
+  slack: number,
+  given?: number,
+  machine = { memory: shareOfMachine().memory / mebibyte, addressSpace: freeAddressSpace() },
+): ThreadBudget {
+  const room = 0.75 * Math.max(0, machine.addressSpace)
+  const needed = addressSpaceOfThread + slack * (given ?? memoryOfThread / mebibyte)
+  const threads = Math.min(jobs, Math.floor(room / needed))
+  // Without workers, the main thread may still do the runs.
+  const heap = threads === 0 ? room : room / threads - addressSpaceOfThread
+  const share = Math.floor(Math.min((0.75 * machine.memory) / Math.max(1, threads), heap / slack))
+  const memory = given ?? Math.min(runMemory.most, Math.max(runMemory.least, share))
+  return { threads, memory, ...(room < Infinity && { codeRangeSizeMb: smallCodeRange }) }
 }
 
 /** Folders of this process's control group and its ancestors; in a container, its limits may be in the top one. */

@@ -7,6 +7,9 @@ const patience = 60_000
 /** Why there is no thread to ask: the system or the limits let none start. */
 export class NoWorker extends Error {}
 
+/** The message of a pool that may have no thread at all. */
+export const noAddressSpace = 'the limit on address space (ulimit -v) leaves no room for one'
+
 /** A pool of threads that each answer one message at a time; they start on demand and are replaced if they die. */
 export class WorkerPool {
   readonly #file: string
@@ -22,11 +25,15 @@ export class WorkerPool {
   #waiting: (() => void)[] = []
   #failure: NoWorker | undefined
 
-  /** @param file a program that posts one message when it is ready, and then one answer to each message */
+  /**
+   * @param file a program that posts one message when it is ready, and then one answer to each message
+   * @param size see `threadBudget`
+   */
   constructor(file: string, size: number, limits: ResourceLimits) {
     this.#file = file
     this.#size = size
     this.#limits = limits
+    if (size === 0) this.#failure = new NoWorker(noAddressSpace)
     // With loop unrolling, V8 14.6 cannot interrupt a loop around `new Array(1000).fill(0)`, so no limit of time or memory
     // would end its run. That justifies a flag for the whole process, also in a user's program.
     if (process.versions['bun'] === undefined) setFlagsFromString('--no-turboshaft-loop-unrolling')

@@ -7,10 +7,10 @@ import { contentsOf } from '../../../models/framework/parameters/data/input-text
 import type { RunSpec } from '../../study/design/plan.ts'
 import { failedRun } from './run-spec.ts'
 import type { Limits } from './executor.ts'
-import { shareOfMachine } from './machine.ts'
+import { threadBudget } from './machine.ts'
 import { MainThread } from './main-thread.ts'
 import { RunClock } from './run-clock.ts'
-import { NoWorker, WorkerPool } from './worker-pool.ts'
+import { noAddressSpace, NoWorker, WorkerPool } from './worker-pool.ts'
 import type { Batch, BatchResult } from './worker.ts'
 
 export interface WorkerOptions extends Limits {
@@ -36,9 +36,6 @@ export interface BatchOutcome {
   readonly elapsed?: number
 }
 
-/** MiB; beyond this a runaway model keeps a machine busy for minutes before it fails. A thread with less than the least hardly starts. */
-const largestMemory = 4096
-const leastMemory = 64
 /** V8's heap limit, which kills a thread, as a multiple of the run's limit, which ends it with partial results. */
 const slack = 1.25
 /**
@@ -91,14 +88,15 @@ export class WorkerThreads {
 
   constructor({ jobs, eventList, memory, time, ownsProcess = false, usesMainThread = false }: WorkerOptions) {
     this.#maySetFlags = ownsProcess && process.versions['bun'] === undefined
-    this.jobs = jobs
+    const { threads, memory: ofRun, ...codeRange } = threadBudget(jobs, slack, memory)
+    this.jobs = Math.max(1, threads)
     this.#eventList = eventList
-    const share = Math.floor(((shareOfMachine().memory / 1_048_576) * 0.75) / jobs)
-    this.#memory = memory ?? Math.min(largestMemory, Math.max(leastMemory, share))
+    this.#memory = ofRun
     this.#timeLimit = time === undefined ? undefined : time * 1000
     this.#main = usesMainThread && (memory ?? time) === undefined ? new MainThread() : undefined
     const file = join(compiledRoot, 'experiments', 'run', 'executor', 'worker.js')
-    this.#pool = new WorkerPool(file, jobs, {
+    this.#pool = new WorkerPool(file, threads, {
+      ...codeRange,
       maxOldGenerationSizeMb: slack * this.#memory,
       maxYoungGenerationSizeMb: youngMemory,
     })
@@ -261,6 +259,8 @@ function causeOfDeath(error: unknown, limit: number): string {
 }
 
 function noWorkers(message: string, limit: number): string {
+  if (message === noAddressSpace)
+    return `No worker thread can start: ${message}. Raise that limit, or give a lower --memory. Finished runs are saved.`
   const advice = /memory/i.test(message)
     ? `its limit of ${limit} MiB is too low. Give it more, such as --memory 512MiB, or limits: { memory: 512MiB } in the study`
     : `${message}. Try fewer threads, such as --jobs 1`

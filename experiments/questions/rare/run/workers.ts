@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import { shareOfMachine } from '../../../run/executor/machine.ts'
-import { WorkerPool } from '../../../run/executor/worker-pool.ts'
+import { threadBudget } from '../../../run/executor/machine.ts'
+import { noAddressSpace, WorkerPool } from '../../../run/executor/worker-pool.ts'
 import { compiledRoot } from '../../../../models/framework/package-root.ts'
 import type { TaskResult, Task } from './task.ts'
 
@@ -15,16 +15,17 @@ export interface Performer {
 /** The compiled program of a worker. */
 export const workerModule = 'experiments/questions/rare/run/worker.js'
 
-/** Heap limits of one thread, MiB: the range for the old generation, and the size of the young one. */
-const memory = { least: 64, most: 4096, young: 48 }
+/** MiB of a thread's young generation. */
+const youngMemory = 48
 
 /** Runs tasks in `jobs` worker threads, which share three quarters of the available memory. */
 export function workers(jobs: number): Performer {
-  const share = Math.floor(((shareOfMachine().memory / 1_048_576) * 0.75) / jobs)
-  const limit = Math.min(memory.most, Math.max(memory.least, share))
-  const pool = new WorkerPool(join(compiledRoot, workerModule), jobs, {
+  const { threads, memory: limit, ...codeRange } = threadBudget(jobs, 1)
+  if (threads === 0) throw new Error(`No worker thread can start: ${noAddressSpace}. Raise that limit.`)
+  const pool = new WorkerPool(join(compiledRoot, workerModule), threads, {
+    ...codeRange,
     maxOldGenerationSizeMb: limit,
-    maxYoungGenerationSizeMb: memory.young,
+    maxYoungGenerationSizeMb: youngMemory,
   })
   let isClosed = false
   return {
