@@ -25,6 +25,7 @@ const manifest = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf
 /** What Node is given by its path, beside the exports of the package. */
 const programs = [
   'cli/main.js',
+  'cli/terminal/interrupt-watchdog-thread.js',
   'experiments/api/code/run-process-main.js',
   'experiments/explorer/thread.js',
   'experiments/questions/rare/run/worker.js',

@@ -1,4 +1,5 @@
 import type { RunRecord } from '../../analysis/record.ts'
+import { startWatchdog } from './interrupt-watchdog.ts'
 import { exitCodes, note } from './terminal.ts'
 
 /** Thrown when the user stops the runs. A command may catch it to report partial results. */
@@ -14,7 +15,7 @@ export class Interrupted extends Error {
 }
 
 /**
- * Runs a task that the first ^C (or SIGTERM) aborts gracefully; a second one exits at once.
+ * Runs a task that the first ^C (or SIGTERM) aborts gracefully; a second ^C ends the process, even if the task never yields.
  * @param what the message printed at the first
  */
 export async function interruptible<T>(task: (signal: AbortSignal) => Promise<T>, what?: string): Promise<T> {
@@ -29,6 +30,8 @@ export async function interruptible<T>(task: (signal: AbortSignal) => Promise<T>
 /** The signals of the tasks that handle ^C at present. One task may run within another. */
 const controllers = new Map<AbortController, string>()
 
+let watchdog: Disposable | undefined
+
 function onInterrupt(): void {
   const [[outermost, what]] = [...controllers] as [[AbortController, string]]
   if (outermost.signal.aborted) process.exit(exitCodes.interrupted)
@@ -39,11 +42,15 @@ function onInterrupt(): void {
 /** A signal that ^C aborts. `forget` restores the default handling of ^C. */
 export function interruption(what = 'Stopping'): { readonly signal: AbortSignal; readonly forget: () => void } {
   const controller = new AbortController()
-  if (controllers.size === 0) process.on('SIGINT', onInterrupt).on('SIGTERM', onInterrupt)
+  if (controllers.size === 0) {
+    process.on('SIGINT', onInterrupt).on('SIGTERM', onInterrupt)
+    watchdog = startWatchdog()
+  }
   controllers.set(controller, what)
   const forget = (): void => {
-    controllers.delete(controller)
-    if (controllers.size === 0) process.off('SIGINT', onInterrupt).off('SIGTERM', onInterrupt)
+    if (!controllers.delete(controller) || controllers.size > 0) return
+    watchdog?.[Symbol.dispose]()
+    process.off('SIGINT', onInterrupt).off('SIGTERM', onInterrupt)
   }
   return { signal: controller.signal, forget }
 }

@@ -1,8 +1,9 @@
 import { spawn, spawnSync } from 'node:child_process'
+import { on, once } from 'node:events'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { installedCopy, type InstalledCopy } from '../../testing/installed-copy.ts'
 
 const study = 'model: faulty/moody\ntitle: slow\nvary: { work: [10000, 10001] }\nrun: { replications: 60 }\n'
@@ -169,5 +170,34 @@ describe('^C while charts are drawn', () => {
     expect(await ended).toBe(130)
     expect(existsSync(file('drawn', 'summary.csv'))).toBe(true)
     expect(existsSync(file('drawn', 'charts', `coreUtilisation.${format}`))).toBe(false)
+  })
+})
+
+describe.skipIf(process.platform === 'win32')("a second ^C while the user's code loops", () => {
+  const loop = "(console.error('looping'), (() => { for (;;); })())"
+  const model = (top: string, theory: string): string => `import { count, defineModel } from 'meanwhile/models'
+    ${top}
+    export default defineModel({
+      name: 'my/loop', title: 'Loop', source: 'This test', run: { warmUp: 0, horizon: 10, replications: 3 },
+      parameters: { size: count(1, 'things', 'Size.') }, metrics: { value: { unit: '1', doc: 'Value.' } },
+      theory: { value: () => ${theory} },
+      build(sim, p) { sim.schedule(1, () => {}); return () => ({ value: p.size }) },
+    })`
+
+  it.each([
+    ['a closed form', model('', loop), []],
+    ['the top level of a model that is watched', model(loop, '1'), ['--watch']],
+  ])('ends the command: %s', async (_, source, options) => {
+    copy.write('looping.ts', source)
+    copy.write('looping.yaml', '# measured: none\nmodel: ./looping.ts\nvary: { size: [1, 2] }\n')
+    const child = copy.start('sweep', 'looping.yaml', '--jobs', '1', ...options)
+    onTestFinished(() => void child.kill('SIGKILL'))
+    const ended = once(child, 'exit')
+    for await (const [data] of on(child.stderr!, 'data')) if (String(data).includes('looping\n')) break
+    for (let press = 0; press < 2; press++) {
+      await setTimeout(1000)
+      child.kill('SIGINT')
+    }
+    expect(await ended).toEqual([null, 'SIGINT'])
   })
 })

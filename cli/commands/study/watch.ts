@@ -7,6 +7,7 @@ import { matchingPaths } from '../../../experiments/inputs/measurements/files/ma
 import { sourceRootOf } from '../../../experiments/inputs/user-model/register-model.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
+import { withWatchdog } from '../../terminal/interrupt-watchdog.ts'
 import { exitCodes, note } from '../../terminal/terminal.ts'
 import { folderOfStudy } from '../../../experiments/study/files/saved-study.ts'
 
@@ -52,7 +53,10 @@ export async function repeatOnChange(
     const hasCode = policies.length > 0 || /\bcode["']?\s*:|^(?!\s*(?:model\b|#)).*\.m?[jt]s\b/m.test(text)
     const hasPoints = /\b(?:measured|published)["']?\s*:/.test(text)
     const hasStudies = /\bstudies["']?\s*:/.test(text)
-    const ofStudy = hasStudies || hasCode || hasPoints || read.size > 0 ? await placesOfFiles(file, text, read) : []
+    const ofStudy =
+      hasStudies || hasCode || hasPoints || read.size > 0
+        ? await withWatchdog(() => placesOfFiles(file, text, read))
+        : []
     const change = nextChange([
       ...ofStudy,
       ...files.flatMap((path) => placesOfMeasured(resolve(path))),
