@@ -22,6 +22,35 @@ const inMath = new Map([
   ...Object.entries({ '\u00B5': '\\mu', '−': '-', '<': '<', '>': '>', '|': '|' }),
 ])
 
+const inT1 = (command: string): string => `{\\fontencoding{T1}\\selectfont${command}}`
+/** A letter with a short bar across it. The height of the bar is in `ex`, and its indent in `em`. */
+const barred = (letter: string, height: number, indent: number): string =>
+  `\\mbox{\\rlap{\\kern${indent}em\\rule[${height}ex]{0.33em}{0.04em}}${letter}}`
+
+/** The Latin letters that LaTeX's default encoding, OT1, lacks. The encoding T1 has most of them, and needs no package. */
+const outsideOT1: Readonly<Record<string, string>> = {
+  '«': inT1('\\guillemotleft'),
+  '»': inT1('\\guillemotright'),
+  Ð: inT1('\\DH'),
+  ð: inT1('\\dh'),
+  Þ: inT1('\\TH'),
+  þ: inT1('\\th'),
+  Đ: inT1('\\DJ'),
+  đ: inT1('\\dj'),
+  Ŋ: inT1('\\NG'),
+  ŋ: inT1('\\ng'),
+  ...Object.fromEntries(Array.from('AaEeIiUu', (letter) => [`${letter}\u0328`.normalize(), inT1(`\\k{${letter}}`)])),
+  Ħ: barred('H', 1.15, 0.21),
+  ħ: barred('h', 1.25, 0.02),
+  Ŧ: barred('T', 0.75, 0.2),
+  ŧ: barred('t', 0.55, 0.02),
+  Ŀ: 'L\\textperiodcentered{}',
+  ŀ: 'l\\textperiodcentered{}',
+  ĸ: '\\textsc{k}',
+  ŉ: "{'}n",
+  ſ: 's',
+}
+
 /** Straight quotes become curly, but for those within curly ones. No line ends between a number and its unit. */
 function escaped(text: string): string {
   return text
@@ -36,6 +65,7 @@ function escaped(text: string): string {
       if (accent !== undefined && /\p{L}/u.test(letter)) return `$\\${accent}{${inMath.get(letter) ?? letter}}$`
       return inMath.has(letter) ? `$${inMath.get(letter)}$` : all.normalize()
     })
+    .replaceAll(/[\u00A0-\u017F]/g, (letter) => outsideOT1[letter] ?? letter)
 }
 
 /** A label or a paragraph as LaTeX. */
