@@ -5,6 +5,7 @@
  * @module
  */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { dirname, join, relative } from 'node:path'
 import { globSync } from 'tinyglobby'
 import { buildRoot, distRoot, packageRoot } from '../models/framework/package-root.ts'
@@ -13,7 +14,7 @@ interface Manifest {
   readonly name: string
   readonly version: string
   readonly license?: string
-  readonly dependencies: Record<string, string>
+  readonly dependencies?: Record<string, string>
 }
 
 const installed = join(packageRoot, 'node_modules')
@@ -52,18 +53,44 @@ function filesOfPackages(): string[] {
   return [...files, ...withImports([join(installed, 'zod', 'index.d.cts')])]
 }
 
-/** The packages that some files belong to, with their versions, licences and notices. Each text appears once. */
+/** Notices of the packages that ship without one, each in a file named after its package. */
+const missingNotices = join(packageRoot, 'tools', 'notices')
+
+/** The licences of packages whose `package.json` names only one of several. */
+const wholeLicences: Readonly<Record<string, string>> = { brotli: 'MIT AND Apache-2.0' }
+
+/**
+ * The packages that some files belong to, with their versions, licences and notices. Each text appears once.
+ * @throws if a package has no notice, so that none is shipped without
+ */
 export function licences(files: readonly string[]): string {
   const folders = new Set(files.flatMap((file) => /^.*node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file) ?? []))
   const namesByText = new Map<string, string[]>()
   for (const folder of [...folders].sort()) {
     const { name, version, license = 'see below' } = manifestIn<Manifest>(folder)
-    const notices = readdirSync(folder).filter((file) => /^(licen[cs]e|notice)/i.test(file))
-    const texts = notices.map((file) => readFileSync(join(folder, file), 'utf8').trim())
-    const text = texts.join('\n\n') || 'The package has no text of its licence.'
-    namesByText.set(text, [...(namesByText.get(text) ?? []), `${name} ${version} (${license})`])
+    const own = readdirSync(folder).filter((file) => /^(licen[cs]e|notice)/i.test(file))
+    const added = join(missingNotices, `${name}.txt`)
+    const notices = [...own.map((file) => join(folder, file)), ...[added].filter(existsSync)]
+    const text = notices.map((file) => readFileSync(file, 'utf8').trim()).join('\n\n')
+    if (text.trim() === '')
+      throw new Error(`${name} ${version} is bundled, and has no licence text. Put its notice into ${added}.`)
+    namesByText.set(text, [...(namesByText.get(text) ?? []), `${name} ${version} (${wholeLicences[name] ?? license})`])
   }
   return Array.from(namesByText, ([text, names]) => `${names.join('\n')}\n\n${text}\n`).join(`\n${'-'.repeat(80)}\n\n`)
+}
+
+/** The folders of some packages, and of all that they depend on. */
+function withDependencies(names: readonly string[]): string[] {
+  const folders = new Set(names.map((name) => join(installed, name)))
+  // A set visits what is added to it on the way.
+  for (const folder of folders) {
+    const { resolve } = createRequire(join(folder, 'package.json'))
+    for (const name of Object.keys(manifestIn<Manifest>(folder).dependencies ?? {})) {
+      const candidates = resolve.paths(name)!.map((modules) => join(modules, name))
+      folders.add(candidates.find(existsSync)!)
+    }
+  }
+  return [...folders]
 }
 
 /** The types of studies need those of the bundled models, which the build writes. */
@@ -81,10 +108,7 @@ export function copyPackageFiles(bundled: readonly string[]): void {
   }
   const copied = filesOfPackages()
   for (const file of copied) cpSync(file, join(distRoot, relative(packageRoot, file)))
-  // The copied file of vega-embed has its dependencies inside.
-  const embed = join(installed, 'vega-embed')
-  const inEmbed = Object.keys(manifestIn<Manifest>(embed).dependencies).map(
-    (name) => [join(embed, 'node_modules', name)].find(existsSync) ?? join(installed, name),
-  )
-  writeFileSync(join(distRoot, 'LICENSES.txt'), licences([...bundled, ...copied, ...inEmbed]))
+  // The copied files of the chart libraries have their dependencies inside, and do not say which.
+  const inCopied = withDependencies(['vega', 'vega-lite', 'vega-embed'])
+  writeFileSync(join(distRoot, 'LICENSES.txt'), licences([...bundled, ...copied, ...inCopied]))
 }
