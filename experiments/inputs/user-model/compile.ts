@@ -10,6 +10,7 @@ import { keepSources, ownCopy } from '../../../models/framework/user-code/import
 import { silencedVariable } from '../../../models/framework/model/program.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
 import { mendUsing } from '../../../runtime/bundle/mend-using.ts'
+import { isStandIn, withoutFileReading } from './no-file-reading.ts'
 import { cachedCompile, type Compiled } from './program-cache.ts'
 
 /** Collects the absolute paths of the user's files that are read, for callers that must copy them. */
@@ -56,7 +57,8 @@ interface CompileOptions {
  * Makes one module of a file in TypeScript or JavaScript and all that it imports, as Node and browsers can run it. Types are checked apart,
  * in `type-errors.ts`. Data can be imported too: JSON as a value, `.csv` and `.txt` as text.
  * @param options.text the source to compile in place of the file, which then need not exist
- * @param options.inPlace whether `import.meta.url` is that of the source file, so that it can read the files beside it
+ * @param options.inPlace whether `import.meta.url` is that of the source file, so that it can read the files beside it.
+ *   Otherwise the module can read no file
  * @param options.build settings of esbuild in place of the usual ones
  * @param options.explain better words for an error of esbuild, if there are any. The first such error is shown alone
  * @throws {ModuleFileError} when it does not compile
@@ -94,12 +96,13 @@ async function compile(file: string, options: CompileOptions): Promise<Compiled>
       sourcesContent: false,
       logLevel: 'silent',
       metafile: true,
-      plugins: [thisCopy, decodedData],
+      plugins: [thisCopy, decodedData, ...(options.inPlace === true ? [] : [withoutFileReading])],
       ...(options.inPlace === true && { define: { 'import.meta.url': JSON.stringify(pathToFileURL(file).href) } }),
       ...options.build,
     })
     const isEntry = (input: string): boolean => resolve(dirname(file), input) === file
-    const files = Object.keys(metafile.inputs).filter((input) => options.text === undefined || !isEntry(input))
+    const onDisk = Object.keys(metafile.inputs).filter((input) => !isStandIn(input))
+    const files = onDisk.filter((input) => options.text === undefined || !isEntry(input))
     const isRepeatable = Object.keys(metafile.inputs).some(isEntry) && namesEachFile(metafile, dirname(file))
     return { text: outputFiles[0]!.text, files, isRepeatable }
   } catch (error) {

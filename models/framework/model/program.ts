@@ -103,3 +103,6 @@ export function freshModel(first: Model, program: Program): Model {
     },
   }
 }
+
+/** The `code` of the error that a program gets when it tries to read a file. To catch it is a mistake. */
+export const fileReadError = 'ERR_PROGRAM_READS_FILE'

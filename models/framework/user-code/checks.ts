@@ -5,7 +5,13 @@
  */
 import { type Monitor, Quantiles, Resource, type Simulation, Tally, timedOut } from '../../../engine/index.ts'
 import type { Remark } from '../metrics/remarks.ts'
-import type { RunParameters, ProgramChecks, Responses, CheckingRun } from '../model/program.ts'
+import {
+  fileReadError,
+  type RunParameters,
+  type ProgramChecks,
+  type Responses,
+  type CheckingRun,
+} from '../model/program.ts'
 import { warningAt } from '../model/running-code.ts'
 import { roundedQuantity } from '../values/quantity.ts'
 import { caught } from '../values/value-problem.ts'
@@ -245,6 +251,8 @@ export class Checks implements ProgramChecks {
 
   /** A `catch` that is meant for time-outs also swallows the errors of the program. */
   caught(error: unknown, index: number): void {
+    if (error instanceof Error && 'code' in error && error.code === fileReadError)
+      return this.report(index, 'mistake', `this catch hides the refusal of ${error.message}.`)
     if (!(error instanceof Error) || !/^(?:Type|Reference|Simulation)Error$/.test(error.name)) return
     const text = `this catch swallows an error of the program: ${error.message.replace(/\.$/, '')}. Throw again what you do not expect.`
     this.report(index, 'suspect', text)
