@@ -93,7 +93,7 @@ export function isStream(path: string): boolean {
 
 /**
  * Notes a file that the command reads.
- * @throws AnalysisError, which speaks of the file as "it", if the command is also to write it
+ * @throws AnalysisError if the command is also to write it
  */
 export function noteInput(path: string): void {
   if (isStream(path)) return
@@ -104,7 +104,9 @@ export function noteInput(path: string): void {
 /** As `noteInput`, for a file of results: the command may update it, but not by an option that names an output. */
 export function refuseNamedOutput(path: string): void {
   if (outputs.has(realPath(path)) && existsSync(path))
-    throw new AnalysisError('it is also an output of this command. Choose another name for the output')
+    throw new AnalysisError(
+      `${relative('.', path)} is an input, and it is also an output of this command. Choose another name for the output`,
+    )
 }
 
 export const isInput = (path: string): boolean => inputs.has(realPath(path))

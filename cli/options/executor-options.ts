@@ -20,7 +20,7 @@ export interface ExecutorChoice extends ThreadOptions {
   redis?: string
   include?: string[]
   /** What `include` comes to for the studies of the command: see `withIncluded`. */
-  included?: ReadonlySet<string>
+  included?: ReadonlySet<string> | undefined
   tasks?: number
   sbatch?: string[]
   shard?: Shard

@@ -81,7 +81,7 @@ describe('in an unpacked pack', () => {
     // `init` would make a project in the folder of each subject.
     for (const subject of name === 'init' ? ['other'] : subjects) {
       const { out, err } = await runHere(name, ...(further[name]?.(subject) ?? [subject]))
-      expect(existsSync(mark), subject).toBe(false)
+      expect([subject, existsSync(mark)]).toEqual([subject, false])
       hasAsked ||= `${out}${err}`.includes(refusal)
     }
     expect(hasAsked).toBe(!withoutCode.includes(name))

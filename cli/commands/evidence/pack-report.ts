@@ -241,7 +241,7 @@ function warnOfGaps({ results, sources, manifest }: StudyToPack & { readonly man
   const outdated = outdatedFiles(results).filter((path) => path.startsWith('charts/'))
   if (outdated.length > 0)
     warn(
-      `the pack leaves out ${list(outdated)}: older than summary.csv. Draw them again with: ${commandLine(['meanwhile', 'chart', results])}`,
+      `the pack leaves out ${list(outdated)}: drawn from earlier results. Draw them again with: ${commandLine(['meanwhile', 'chart', results])}`,
     )
   for (const file of sources.unreachable)
     warn(`the study reads ${file}, a path that exists only on this machine: make it relative to the study's folder.`)

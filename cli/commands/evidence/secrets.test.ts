@@ -78,7 +78,8 @@ function plantedProject(seed: string) {
   const [constant, numeric, fixed, set, varied] = Array.from({ length: 5 }, variable) as [string, ...string[]]
   const env = { [constant]: secret(), [numeric!]: word('123456789', 9), [fixed!]: secret(), [set!]: secret() }
   secrets.push(env[numeric!]!)
-  const [listed, named] = [path(), path()]
+  const listed = path()
+  const named = path()
   const data = { [listed]: `a: ${secret()}\n`, [named]: `${secret()}\n` }
   const defaults = { [numeric!]: Number(env[numeric!]), [fixed!]: secret(), [set!]: secret(), [varied!]: secret() }
   const study = {
@@ -144,7 +145,8 @@ describe('secrets under random names and in random files', () => {
     { tags: 'long', timeout: 120_000 },
     async (seed) => {
       const { env, data, sweep, leaksIn, constant } = plantedProject(seed)
-      const [stored, machine] = [resolve(`${seed}-redis`), `${seed}-worker`]
+      const stored = resolve(`${seed}-redis`)
+      const machine = `${seed}-worker`
       for (const folder of [stored, machine]) mkdirSync(folder)
       const redis = await startRedis('--dir', stored, '--appendonly', 'yes', '--appendfsync', 'always')
       /** What the sweep says, with one worker that has some variables. */

@@ -14,7 +14,15 @@ import { packageVersion } from '../../../models/framework/package-root.ts'
 import { withHiddenVariables } from '../../../runtime/box/hidden-values.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { exitCodes, print, stop, warn } from '../../terminal/terminal.ts'
+import { type ExecutorChoice, withIncluded } from '../../options/executor-options.ts'
 import { ownFolder } from './own-folder.ts'
+
+/** The options that a paper sets for the sweep of one of its studies. */
+interface OptionsOfStudy extends Pick<ExecutorChoice, 'included'> {
+  readonly out: string
+  readonly command: string
+  readonly paper: string
+}
 
 /**
  * Checks all studies of a paper, sweeps one after the other, and then writes its figures and texts.
@@ -23,13 +31,15 @@ import { ownFolder } from './own-folder.ts'
 export async function sweepPaper(
   given: string,
   set: Settings,
-  { out, fresh = false, plan = false }: { readonly out?: string; readonly fresh?: boolean; readonly plan?: boolean },
-  sweepOne: (study: string, options: { out: string; command: string; paper: string }) => Promise<boolean>,
+  choice: ExecutorChoice & { readonly plan?: boolean },
+  sweepOne: (study: string, options: OptionsOfStudy) => Promise<boolean>,
 ): Promise<void> {
+  const { out, fresh = false, plan = false } = choice
   const file = readPaperFile(given)
   const { name, title, figures } = file
   const folder = out ?? join('results', name)
   const listed = []
+  const loaded = []
   for (const one of file.studies) {
     const study = await loadWholeStudy(one.given, set)
     refuseMistakesOfStudy(
@@ -38,6 +48,7 @@ export async function sweepPaper(
     )
     const own = out === undefined ? ownFolder(study) : join(out, studiesFolder, one.name)
     checkRoom(study, own)
+    loaded.push(study)
     listed.push({ ...one, folder: own, description: study.description })
   }
   checkPanels(
@@ -45,13 +56,14 @@ export async function sweepPaper(
     listed.map(({ description }) => description),
   )
   checkPaperFolder({ name, file: given, folder, figures }, fresh && out !== undefined)
+  const { included } = plan ? choice : await withIncluded(choice, loaded)
   if (fresh && !plan) deleteResults(folder, () => true)
   let isComplete = true
   for (const study of listed) {
     // Other commands find the file of a study by the command in its manifest.
     const options = [...settingWords(withHiddenVariables(set)), ...(out === undefined ? [] : ['--out', study.folder])]
     const command = commandLine(['meanwhile', 'sweep', study.given, ...options])
-    isComplete = (await sweepOne(study.given, { out: study.folder, command, paper: folder })) && isComplete
+    isComplete = (await sweepOne(study.given, { out: study.folder, command, paper: folder, included })) && isComplete
     if (process.exitCode === exitCodes.interrupted) return
     print('')
   }

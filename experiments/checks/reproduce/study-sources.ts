@@ -3,6 +3,7 @@ import { dirname, extname, isAbsolute, join, posix, relative, resolve, sep } fro
 import { strFromU8, strToU8 } from 'fflate'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { textOfFile } from '../../../analysis/text-of-file.ts'
+import { noteInput } from '../../../analysis/write-guard.ts'
 import { compileModule } from '../../inputs/user-model/compile.ts'
 import { sourceRootOf } from '../../inputs/user-model/register-model.ts'
 import { packageRoot, studiesRoot } from '../../../models/framework/package-root.ts'
@@ -187,6 +188,7 @@ function aroundModel({ model, file }: Study): Surroundings {
   const contents: (readonly [string, string])[] = []
   const add = (path: string, what?: string): void => {
     if (!existsSync(join(root, path))) return
+    noteInput(join(root, path))
     const whole = bytesOf(join(root, path))
     const bytes = isOwn && path === 'package.json' ? strToU8(packedManifest(textOf(join(root, path)))) : whole
     // The address of a private package may have a login.

@@ -114,7 +114,10 @@ async function knowFile(file: string, read: FilesRead): Promise<KnownModel> {
 async function claimsBeside(file: string): Promise<Claims> {
   const validation = extensions.map((extension) => join(dirname(file), `validation${extension}`)).find(existsSync)
   if (validation === undefined) return []
-  const module = await importModule(relative(process.cwd(), validation), await compileModule(validation))
+  const module = await importModule(
+    relative(process.cwd(), validation),
+    await compileModule(validation, { inPlace: true }),
+  )
   return (module['default'] ?? []) as Claims
 }
 

@@ -147,7 +147,10 @@ async function doRuns(
   return { runs: todo.length, elapsed: performance.now() - start, jobs: Math.min(jobs, Math.max(1, todo.length)) }
 }
 
-/** Takes the private inputs of a job from this machine. @returns what the worker lacks, if anything */
+/**
+ * Takes the private inputs of a job from this machine.
+ * @returns what the worker lacks, if anything
+ */
 function lackOf({ withheld = [] }: JobData): string | undefined {
   const missing = takeEqualInputs(withheld)
   if (missing.length === 0) return undefined
