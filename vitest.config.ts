@@ -8,7 +8,7 @@
  */
 import { defineConfig } from 'vitest/config'
 
-const folders = '{engine,models,runtime,analysis,experiments,cli,bench,tools,examples,web,.ci}'
+const folders = '{engine,models,analysis,experiments,cli,extensions,bench,tools,examples,.ci}'
 const everywhere = `${folders}/**/*.test.ts`
 const longFiles = `${folders}/**/*.long.test.ts`
 

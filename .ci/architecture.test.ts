@@ -16,7 +16,10 @@ interface SourceFile {
   atRunTime: string[]
 }
 
-const folders = ['engine', 'models', 'runtime', 'experiments', 'analysis', 'cli', 'bench', 'tools', 'web']
+const folders = ['engine', 'models', 'experiments', 'analysis', 'cli', 'extensions', 'bench', 'tools']
+
+/** The list of the extensions: the one way from the core to them, and so the one import that runs upwards. */
+const extensionList = 'extensions/index.ts'
 
 const sources: SourceFile[] = folders
   .flatMap((folder) => globSync(`${folder}/**/*.{ts,tsx}`, { cwd: root, ignore: ['**/*.d.ts', '**/node_modules'] }))
@@ -99,10 +102,9 @@ describe('the dependency rule', () => {
         'testing',
       ],
       // Not the bundled studies, which are data.
-      experiments: ['inputs', 'study', 'run', 'explorer', 'questions', 'checks', 'api'],
+      experiments: ['inputs', 'study', 'run', 'checks', 'api'],
       'experiments/inputs': ['table', 'measurements', 'topology', 'user-model'],
-      'experiments/run': ['store', 'executor', 'real', 'precision', 'sweep', 'messages', 'rows'],
-      'experiments/questions': ['rare', 'cheapest', 'limit', 'plan', 'calibrate', 'import', 'explain', 'diagnose'],
+      'experiments/run': ['store', 'executor', 'precision', 'sweep', 'messages', 'rows'],
       'experiments/checks': ['publish', 'reproduce', 'validate', 'revision', 'lint'],
       'models/framework': [
         'values',
@@ -124,9 +126,23 @@ describe('the dependency rule', () => {
       'models/framework/parameters': ['data', 'arrivals', 'faults'],
       'models/framework/systems': ['calls', 'parts', 'capacity'],
       bench: ['core', 'simulators', 'speed', 'real-systems', 'statistics', 'properties'],
-      runtime: ['bundle', 'node', 'network', 'protocols', 'box', 'testing'],
+      'extensions/code': [
+        'bundle',
+        'node',
+        'network',
+        'protocols',
+        'box',
+        'study',
+        'real',
+        'api',
+        'commands',
+        'testing',
+      ],
+      'extensions/capacity': ['search', 'limit', 'plan', 'explain', 'diagnose', 'commands'],
+      'extensions/import': ['cluster', 'calibrate', 'traces', 'commands'],
+      'extensions/explorer': ['workers', 'commands', 'web'],
       cli: ['terminal', 'options', 'testing', 'commands'],
-      web: [
+      'extensions/explorer/web': [
         'words',
         'runs',
         'fields',
@@ -193,10 +209,13 @@ describe('the dependency rule', () => {
   })
 
   it('keeps the run-time of boxes of code apart from studies', () => {
-    const files = inFolder('runtime').filter(({ path }) => !path.startsWith('runtime/testing/'))
-    expect(offenders(files, (target) => !isOwn(target) || /^(engine|models|analysis|runtime)\//.test(target))).toEqual(
-      [],
+    const files = ['bundle', 'node', 'network', 'protocols', 'box'].flatMap((name) =>
+      inFolder(`extensions/code/${name}`),
     )
+    const legal = /^(engine|models|analysis|experiments\/inputs|extensions\/code)\//
+    const ofStudies = ({ path, atRunTime }: SourceFile): string[] =>
+      atRunTime.filter((target) => isOwn(target) && !legal.test(target)).map((target) => `${path} -> ${target}`)
+    expect(files.flatMap(ofStudies)).toEqual([])
   })
 
   it('keeps analysis apart from engine, models, experiments and cli', () => {
@@ -216,6 +235,7 @@ describe('the dependency rule', () => {
 
   it('lets no import circle be, of types neither', () => {
     const open = new Map(production.map(({ path, imports }) => [path, imports]))
+    open.delete(extensionList)
     const known = (imports: readonly string[]): string[] => imports.filter((target) => open.has(target))
     // What imports nothing that is left is in no circle, nor is what nothing left imports.
     for (let size = Infinity; open.size < size;) {
@@ -231,24 +251,41 @@ describe('the dependency rule', () => {
     expect(production.filter(({ text }) => eager.test(text)).map(({ path }) => path)).toEqual([])
   })
 
-  it('lets the explorer import what works on a page, and nobody import the explorer', () => {
-    expect(offenders(inFolder('web'), (target) => !/^(cli|bench)\//.test(target))).toEqual([])
-    const others = production.filter(({ path }) => !path.startsWith('web/'))
-    expect(offenders(others, (target) => !target.startsWith('web/'))).toEqual([])
+  it('lets the core import no file of an extension, but only their list', () => {
+    const core = ['engine', 'models', 'analysis', 'experiments', 'cli'].flatMap(inFolder)
+    expect(offenders(core, (target) => !target.startsWith('extensions/') || target === extensionList)).toEqual([])
   })
 
-  it('lets experiments, cli, bench and tools import in that order', () => {
-    const order = ['experiments', 'cli', 'bench', 'tools']
+  it('lets only the explorer import other extensions, and only their commands import the command line', () => {
+    const extensionOf = (path: string): string | undefined => /^extensions\/(\w+)\//.exec(path)?.[1]
+    const legal = (target: string, { path }: SourceFile): boolean => {
+      if (target.startsWith('cli/')) return path.includes('/commands/')
+      const [from, to = from] = [path, target].map(extensionOf)
+      return from === undefined || from === to || from === 'explorer'
+    }
+    expect(offenders(inFolder('extensions'), legal)).toEqual([])
+  })
+
+  it('lets nobody import the page of the explorer', () => {
+    const others = production.filter(({ path }) => !path.startsWith('extensions/explorer/web/'))
+    expect(offenders(others, (target) => !target.startsWith('extensions/explorer/web/'))).toEqual([])
+  })
+
+  it('lets experiments, cli, extensions, bench and tools import in that order', () => {
+    const order = ['experiments', 'cli', 'extensions', 'bench', 'tools']
     const place = (path: string): number => order.indexOf(path.split('/')[0]!)
-    const files = order.flatMap(inFolder)
-    expect(offenders(files, (target, { path }) => place(target) <= place(path))).toEqual([])
+    // The settings of the page's build list its licences.
+    const files = order.flatMap(inFolder).filter(({ path }) => !path.endsWith('/vite.config.ts'))
+    expect(offenders(files, (target, { path }) => target === extensionList || place(target) <= place(path))).toEqual([])
   })
 })
 
 it("reads no part's parameter by a built name, which the type checker cannot follow: see models/parts/setting-of.ts", () => {
   // The framework itself gives `copies` to every part, and `utilisation` is a metric.
   const builtName = /\b(?:p|resolved|values)\[`\$\{[\w.]+\}\.(?!copies`|utilisation`)\w+`\]/g
-  const files = ['models/framework/systems', 'models/framework/solver', 'experiments', 'cli', 'web'].flatMap(inFolder)
+  const files = ['models/framework/systems', 'models/framework/solver', 'experiments', 'cli', 'extensions'].flatMap(
+    inFolder,
+  )
   const found = files.flatMap(({ path, text }) => (text.match(builtName) ?? []).map((read) => `${path}: ${read}`))
   expect(found).toEqual([])
 })

@@ -4,13 +4,21 @@ import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 
 /** The folders that import each folder, directly or through others. */
-const afterCli = ['cli', 'bench', 'tools', 'examples', 'web']
-const afterRuntime = ['runtime', 'experiments', ...afterCli]
-const everything = ['engine', 'models', 'analysis', ...afterRuntime]
+const afterCli = ['cli', 'extensions', 'bench', 'tools', 'examples']
+const afterAnalysis = ['experiments', ...afterCli]
+const everything = ['engine', 'models', 'analysis', ...afterAnalysis]
 
 /** The tests in `models/` and `analysis/` that import a later folder. */
 const importersOf = (folders) =>
   git('grep', '-lE', `\\.\\./(${folders})/`, '--', 'models/*.test.ts', 'analysis/*.test.ts')
+
+/** The tests that an extension can reach: the core's run its commands and studies, and of the other extensions only the explorer imports it. */
+const afterExtension = (path) => [
+  ...importersOf('experiments|extensions'),
+  ...afterAnalysis.filter((folder) => folder !== 'extensions'),
+  path.split('/', 2).join('/'),
+  'extensions/explorer',
+]
 
 const ofSource = ['types', 'lint']
 const ofCommands = [...ofSource, 'install', 'browser', 'reproduce', 'services', 'claims']
@@ -22,19 +30,20 @@ const rules = [
   [/\.test\.ts$/, ofSource, (path) => [path]],
   [/^docs\/|\.md$/, ['api', 'install', 'browser'], (_, readersOfPages) => readersOfPages()],
   [/^results\//, ['reproduce', 'browser'], ['analysis', 'experiments', ...afterCli]],
-  [/^examples\//, [...ofSource, 'install', 'browser'], ['runtime', 'experiments', ...afterCli]],
-  [/^web\//, [...ofSource, 'install', 'browser'], ['web', 'cli/commands/explore', 'tools']],
+  [/^examples\//, [...ofSource, 'install', 'browser'], afterAnalysis],
+  [/^extensions\/explorer\/web\//, [...ofSource, 'install', 'browser'], ['extensions/explorer', 'tools']],
+  [/^extensions\/\w+\//, [...ofCommands, 'api'], afterExtension],
   [/^bench\//, [...ofSource, 'gate', 'services'], ['bench', 'tools', 'cli/samples.test.ts']],
   [/^cli\//, ofCommands, afterCli],
   [
-    /^(experiments|runtime)\//,
+    /^experiments\//,
     [...ofCommands, 'api'],
-    () => [...importersOf('experiments|runtime'), 'models/framework/catalogue', ...afterRuntime],
+    () => [...importersOf('experiments|extensions'), 'models/framework/catalogue', ...afterAnalysis],
   ],
   [
     /^analysis\//,
     [...ofCommands, 'api'],
-    () => [...importersOf('analysis|experiments'), 'analysis', 'models/framework/catalogue', ...afterRuntime],
+    () => [...importersOf('analysis|experiments'), 'analysis', 'models/framework/catalogue', ...afterAnalysis],
   ],
   [/^/, ofAll, everything],
 ]

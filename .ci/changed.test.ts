@@ -27,6 +27,14 @@ it('leaves out what a change cannot reach', () => {
   })
 })
 
+it('skips the extensions that a change of another cannot reach', () => {
+  const ofExtensions = (path: string): string[] =>
+    reach(path).tests.filter((one: string) => one.startsWith('extensions'))
+  expect(ofExtensions('extensions/rare/api.ts')).toEqual(['extensions/rare', 'extensions/explorer'])
+  expect(ofExtensions('extensions/explorer/web/page.tsx')).toEqual(['extensions/explorer'])
+  expect(ofExtensions('experiments/study/study.ts')).toEqual(['extensions'])
+})
+
 it.each([['typs'], ['--changed'], ['--changed', 'no-such-revision']])('refuses .ci/run %s', (...words) => {
   const { status, stdout } = spawnSync(script, words, { encoding: 'utf8' })
   expect([status, stdout]).toEqual([1, '0 passed, 1 failed\n'])

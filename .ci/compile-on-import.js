@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { isMainThread } from 'node:worker_threads'
 import { transformSync } from 'rolldown/utils'
 import { globSync } from 'tinyglobby'
-import { mendUsing } from '../runtime/bundle/mend-using.ts'
+import { mendUsing } from '../experiments/inputs/user-model/mend-using.ts'
 
 const require = createRequire(import.meta.url)
 

@@ -62,7 +62,7 @@ it('leads to every page under docs/ from the index, and to the index from the RE
 it('finds every file that a page names by its path', () => {
   const missing = [...pages].flatMap(([page, text]) => {
     const prose = text.replace(/^```[^]*?^```$/gm, '')
-    const paths = prose.matchAll(/`((?:engine|models|runtime|experiments|analysis|cli|bench|docs|\.ci)\/[\w/.-]+)`/g)
+    const paths = prose.matchAll(/`((?:engine|models|extensions|experiments|analysis|cli|bench|docs|\.ci)\/[\w/.-]+)`/g)
     return Array.from(paths, ([, path = '']) => path)
       .filter(
         (path) => !isThere(path) && !text.includes(`meanwhile new model ${path.split('/').slice(1, 3).join('/')}`),

@@ -166,7 +166,7 @@ export const benches: Readonly<Record<string, Bench>> = {
   },
   web: {
     subject: 'the speed and download size of the explorer',
-    command: 'node_modules/vitest/vitest.mjs run --config web/bench.config.ts',
+    command: 'node_modules/vitest/vitest.mjs run --config extensions/explorer/web/bench.config.ts',
     before: 'run build:web',
   },
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { buildRoot, distRoot, packageRoot } from '../models/framework/package-root.ts'
 import { note } from './terminal/terminal.ts'
 
-const settings = join(packageRoot, 'web', 'vite.config.ts')
+const settings = join(packageRoot, 'extensions/explorer/web/vite.config.ts')
 const vite = join(packageRoot, 'node_modules', 'vite', 'bin', 'vite.js')
 const built = join(distRoot, 'web')
 

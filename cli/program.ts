@@ -1,7 +1,7 @@
 /**
  * The `meanwhile` command. `main.ts` calls `run-command.ts`, which parses the arguments with the program built here,
  * and turns errors into messages and exit codes. In a checkout, `rebuild.ts` first compiles changed sources.
- * Each command has a file under `commands/` whose `add...` function declares its options and help. All these files are
+ * Each command has a file under `commands/`, here or in an extension, whose `add...` function declares its options and help. All these files are
  * loaded at every start, so they import heavy modules with `await import`, inside the action.
  * `options/` has what several commands accept, and `terminal/` how they print. The computing is done in experiments/
  * and analysis/.
@@ -13,33 +13,24 @@ import type { FileListener } from '../models/framework/parameters/data/input-tex
 import { Command } from './options/command.ts'
 import { packageVersion } from '../models/framework/package-root.ts'
 import { addBest } from './commands/study/best.ts'
-import { addCalibrate } from './commands/fit/calibrate.ts'
 import { addChart } from './commands/results/chart.ts'
 import { addCheck } from './commands/results/check.ts'
 import { addCompare } from './commands/results/compare.ts'
-import { addCompletion } from './commands/explore/completion.ts'
+import { addCompletion } from './commands/models/completion.ts'
 import { addContrast } from './commands/results/contrast.ts'
 import { addDescribe } from './commands/models/describe.ts'
-import { addExplore } from './commands/explore/explore.ts'
 import { addExtend } from './commands/study/extend.ts'
 import { addExport } from './commands/results/export.ts'
 import { addFit } from './commands/fit/fit.ts'
 import { addInit } from './commands/models/init.ts'
-import { addLimit } from './commands/run/limit.ts'
-import { addPlan } from './commands/run/plan.ts'
-import { addRare } from './commands/run/rare.ts'
-import { addExplain } from './commands/run/explain.ts'
 import { addLint } from './commands/study/lint.ts'
 import { addList } from './commands/models/list.ts'
 import { addLongRun } from './commands/run/long-run.ts'
-import { addImport } from './commands/fit/import.ts'
-import { addMeasure } from './commands/fit/measure.ts'
 import { addMerge } from './commands/study/merge.ts'
 import { addMethods } from './commands/results/methods.ts'
 import { addNew } from './commands/models/new.ts'
 import { addPack } from './commands/evidence/pack.ts'
 import { addQuickstart } from './commands/study/quickstart.ts'
-import { addRepeatable } from './commands/evidence/repeatable.ts'
 import { addReproduce } from './commands/evidence/reproduce.ts'
 import { addRerun } from './commands/evidence/rerun.ts'
 import { addReport } from './commands/results/report.ts'
@@ -50,7 +41,14 @@ import { addValidate } from './commands/models/validate.ts'
 import { addWarmUp } from './commands/run/warm-up.ts'
 import { addWhy } from './commands/evidence/why.ts'
 import { addWorker } from './commands/study/worker.ts'
+import { extensions } from '../extensions/index.ts'
 import { printable, warn } from './terminal/terminal.ts'
+
+const { addExplore } = extensions.explorer
+const { addMeasure, addRepeatable } = extensions.code
+const { addExplain, addLimit, addPlan } = extensions.capacity
+const { addCalibrate, addImport } = extensions.import
+const { addRare } = extensions.rare
 
 /** The commands as `help --all` lists them. */
 const groups = {

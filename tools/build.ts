@@ -12,7 +12,11 @@ interface Target {
   readonly steps: readonly string[]
 }
 
-const sources = ['{engine,models,runtime,experiments,analysis,bench,cli,tools}/**', '{package,tsconfig*}.json']
+const sources = [
+  '{engine,models,experiments,analysis,bench,cli,tools}/**',
+  'extensions/{*,*/*,*/!(web)/**}',
+  '{package,tsconfig*}.json',
+]
 
 const targets: Readonly<Record<string, Target>> = {
   package: {
@@ -22,9 +26,9 @@ const targets: Readonly<Record<string, Target>> = {
     steps: ['node_modules/typescript/bin/tsc -p tsconfig.build.json --noCheck', 'build/tools/finish-build.js'],
   },
   explorer: {
-    inputs: [...sources, '{web,docs,examples,results/published}/**', '*.md'],
+    inputs: [...sources, '{extensions/explorer/web,docs,examples,results/published}/**', '*.md'],
     output: 'dist/web/index.html',
-    steps: ['node_modules/vite/bin/vite.js build --config web/vite.config.ts --logLevel warn'],
+    steps: ['node_modules/vite/bin/vite.js build --config extensions/explorer/web/vite.config.ts --logLevel warn'],
   },
 }
 

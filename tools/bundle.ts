@@ -26,11 +26,11 @@ const manifest = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf
 const programs = [
   'cli/main.js',
   'cli/terminal/interrupt-watchdog-thread.js',
-  'experiments/api/code/run-process-main.js',
-  'experiments/explorer/thread.js',
-  'experiments/questions/rare/run/worker.js',
+  'extensions/code/api/run-process-main.js',
+  'extensions/explorer/workers/thread.js',
+  'extensions/rare/run/worker.js',
   'experiments/run/executor/worker.js',
-  'experiments/run/real/child/main.js',
+  'extensions/code/real/child/main.js',
   // For links to the explorer, and for models that tests add to a copy of the package.
   'experiments/study/study-link.js',
   'models/framework/model/definition.js',

@@ -101,8 +101,12 @@ const toBundledModels = '/// <reference path="../../../bundled-models.d.ts" />\n
 export function copyPackageFiles(bundled: readonly string[]): void {
   for (const file of publicTypes()) {
     const path = relative(buildRoot, file)
-    // Beside its public types, the runtime declares internal ones that need @types/node, which a user may not have.
-    const header = path.startsWith('runtime') ? '// @ts-nocheck\n' : path === ofStudies ? toBundledModels : ''
+    // Beside its public types, the extension for code declares internal ones that need @types/node, which a user may not have.
+    const header = path.startsWith(join('extensions', 'code'))
+      ? '// @ts-nocheck\n'
+      : path === ofStudies
+        ? toBundledModels
+        : ''
     mkdirSync(dirname(join(distRoot, path)), { recursive: true })
     writeFileSync(join(distRoot, path), header + readFileSync(file, 'utf8'))
   }

@@ -15,7 +15,7 @@ export interface OverviewEntry {
   readonly theory: string
 }
 
-/** The explorer's header, type and colours (web/style/tokens.css), over the style of reports. Charts need a light ground. */
+/** The explorer's header, type and colours (extensions/explorer/web/style/tokens.css), over the style of reports. Charts need a light ground. */
 const style = new Html(`<style>
 :root { font-family: Inter, -apple-system, 'Segoe UI', Roboto, 'Liberation Sans', sans-serif; color: #151a22 }
 body { max-width: 66rem; padding-top: 4rem } a { color: #1a5fc0; text-underline-offset: .18em }

@@ -1,6 +1,6 @@
 import { average } from '../../analysis/statistics/moments.ts'
 import { math, parseLaw, Simulation } from '../../engine/index.ts'
-import { calibrate } from '../../experiments/questions/calibrate/calibrate.ts'
+import { calibrate } from '../../extensions/import/calibrate/calibrate.ts'
 import { planOf } from '../../experiments/study/design/plan.ts'
 import { executeRun } from '../../experiments/run/executor/execute-run.ts'
 import { type Executor, recordsOf } from '../../experiments/run/executor/executor.ts'

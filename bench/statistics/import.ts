@@ -9,7 +9,7 @@ import {
   roundTrip,
   spansOf,
   writeTraces,
-} from '../../experiments/questions/import/testing/round-trip.ts'
+} from '../../extensions/import/traces/testing/round-trip.ts'
 import { distRoot } from '../../models/framework/package-root.ts'
 import { importCluster } from './import-capacity.ts'
 import { countOf, runProgram } from '../program.ts'

@@ -1,8 +1,8 @@
 // Estimates the rare event of every claim many times, as `meanwhile rare` does by default, and counts how often the interval holds the truth.
 import { parseArgs } from 'node:util'
 import { average, moments } from '../../analysis/statistics/moments.ts'
-import { questionOf } from '../../experiments/questions/rare/levels/question-of.ts'
-import { split, type SplitOptions } from '../../experiments/questions/rare/splitting/split.ts'
+import { questionOf } from '../../extensions/rare/levels/question-of.ts'
+import { split, type SplitOptions } from '../../extensions/rare/splitting/split.ts'
 import type { Claim, RareEvent } from '../../models/framework/model/claims/claim.ts'
 import { isRare } from '../../models/framework/model/claims/check-claim.ts'
 import { listModels, loadClaims, loadModel } from '../../models/framework/catalogue/registry.ts'

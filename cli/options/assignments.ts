@@ -1,4 +1,4 @@
-import { withHiddenVariables } from '../../runtime/box/hidden-values.ts'
+import { withHiddenVariables } from '../../experiments/inputs/hidden-values.ts'
 
 /** Reads what stands behind `--set`, or another option like it: `servers=12` and the like. */
 export function assignments(set: readonly string[], option = '--set'): Record<string, string> {

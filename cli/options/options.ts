@@ -2,7 +2,7 @@
  * Options that several commands share, and their parsers. Each is declared once, in `sharedOptions`; a command adds it
  * with `takes` (`command.ts`).
  * `executor-options.ts` chooses where a sweep runs: threads, Redis workers or Slurm. `chosen-executor.ts` gives threads
- * to the commands that make a few runs. `search-options.ts` adds a journal and a time budget to a search.
+ * to the commands that make a few runs. `include.ts` asks what may leave the machine.
  * @module
  */
 import { extname } from 'node:path'

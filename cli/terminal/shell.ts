@@ -1,6 +1,6 @@
 import { commandLine } from '../../analysis/command-line.ts'
 import { publicUrl } from '../../experiments/run/executor/bullmq/public-url.ts'
-import { hide } from '../../runtime/box/hidden-values.ts'
+import { hide } from '../../experiments/inputs/hidden-values.ts'
 
 /** A word such as `api.env.DB_PASSWORD=...` with its value hidden, unless it has the levels after `--vary`. */
 function withoutVariable(word: string, index: number, words: readonly string[]): string {

@@ -33,7 +33,7 @@ export function checkoutCopy(): string {
     'docs/systems/products.md',
     'docs/systems/systems.md',
   ]
-  parts.push('engine', 'models', 'runtime', 'experiments', 'analysis', 'bench', 'cli', 'tools', 'build', 'dist')
+  parts.push('engine', 'models', 'experiments', 'analysis', 'bench', 'cli', 'extensions', 'tools', 'build', 'dist')
   // In the sources, build/ and dist/.
   const isOtherModel = (path: string): boolean => {
     const fromRoot = relative(packageRoot, path).replaceAll('\\', '/')

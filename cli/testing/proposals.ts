@@ -136,30 +136,30 @@ export const proposals: readonly Proposal[] = [
     message: /To repeat it: (.*)[^]*To repeat it: (.*)/,
   },
   {
-    of: ['cli/commands/run/plan.ts', 'sweep'],
+    of: ['extensions/capacity/commands/plan.ts', 'sweep'],
     script: "meanwhile plan 'my shop.yaml' --until 'clients.meanLatency <= 15ms' --out 'my plan.yaml'",
     message: /run it with: (.*)/,
   },
   {
-    of: ['experiments/questions/plan/scenario.ts', 'limit'],
+    of: ['extensions/capacity/plan/scenario.ts', 'limit'],
     script: "meanwhile plan 'my queue.yaml' --until 'meanWait < 1s'",
     message: /highest load: (.*)/,
     fill: { PARAMETER: 'arrivalRate', CONDITION: "'meanWait < 100ms'" },
   },
   {
-    of: ['cli/commands/fit/import-report.ts', 'plan'],
+    of: ['extensions/import/commands/import-report.ts', 'plan'],
     script: `printf 'pod,cpu,limit\\nweb-0,500m,2\\n' > cpu.csv
       meanwhile run 'my shop.yaml' clients.rate=50 web.servers=50 --horizon 200s --otlp 'my traces.jsonl'
       meanwhile import 'my traces.jsonl' --cpu cpu.csv --out 'my import.yaml'`,
     message: /\n {2}(meanwhile plan .*)/,
   },
   {
-    of: ['cli/commands/fit/calibrate-study.ts', 'plan'],
+    of: ['extensions/import/commands/calibrate-study.ts', 'plan'],
     script: "meanwhile calibrate --measured 'my test.csv' --servers 1 --requests 16000 --out 'my found.yaml'",
     message: /\n {2}(meanwhile plan .*)/,
   },
   {
-    of: ['cli/commands/fit/calibrate-study.ts', 'calibrate'],
+    of: ['extensions/import/commands/calibrate-study.ts', 'calibrate'],
     script: "sed /^vary/d 'my shop.yaml' > 'my one.yaml'; meanwhile calibrate --measured 'my test.csv' 'my one.yaml'",
     message: /before the options: (.*)/,
     fill: { '...': "'my test.csv' --unknown web.work --requests 16000" },
@@ -195,7 +195,7 @@ export const proposals: readonly Proposal[] = [
     script: `${sweep} --shard 1/2; meanwhile merge 'my shop.yaml' --out 'my out'`,
     message: /missing shards \((.*) lists the runs.* the rest with: (.*)/,
   },
-  { of: ['cli/commands/study/real-sweep.ts', 'compare'], script: real, message: /apart they are: (.*)/ },
+  { of: ['extensions/code/commands/real-sweep.ts', 'compare'], script: real, message: /apart they are: (.*)/ },
   {
     of: ['experiments/checks/lint/result-rules.ts', 'contrast'],
     script: `${sweep} --seed 'a b'`,
@@ -209,7 +209,7 @@ export const proposals: readonly Proposal[] = [
     fill: { '&#39;': "'" },
   },
   {
-    of: ['cli/commands/explore/find-shown.ts', 'rerun'],
+    of: ['extensions/explorer/commands/find-shown.ts', 'rerun'],
     script: `meanwhile sweep 'my pairs.yaml' --out 'my out'; meanwhile explore 'my out' --run ${idIn(3)}`,
     message: /Trace it with: (.*)/,
   },
@@ -253,5 +253,5 @@ export const proposals: readonly Proposal[] = [
 export const testedElsewhere: readonly Proposal['of'][] = [
   ['experiments/run/executor/bullmq/submit.ts', 'worker'],
   ['cli/commands/study/sweep-paper.ts', 'sweep'],
-  ['web/limit/breaking-point.ts', 'limit'],
+  ['extensions/explorer/web/limit/breaking-point.ts', 'limit'],
 ]

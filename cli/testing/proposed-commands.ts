@@ -8,7 +8,7 @@ import { makeProgram } from '../program.ts'
 
 // init.ts and skeleton.ts have no messages: they write the files of a new project.
 const ignore = ['**/*.test.ts', '**/testing/**', 'cli/commands/models/{init,skeleton}.ts']
-const sources = globSync('{analysis,cli,experiments,models,runtime,web}/**/*.{ts,tsx}', { cwd: packageRoot, ignore })
+const sources = globSync('{analysis,cli,experiments,extensions,models}/**/*.{ts,tsx}', { cwd: packageRoot, ignore })
   .sort()
   .map((file) => ({ file, text: readFileSync(join(packageRoot, file), 'utf8') }))
   .filter(({ text }) => text.includes('meanwhile'))

@@ -1,5 +1,5 @@
 /**
- * Experiments from a program, a notebook or a test: `meanwhile/experiments`. Browsers get `on-page.ts`.
+ * What the core gives to `meanwhile/experiments`, whose entry is `extensions/api.ts`. Browsers get `on-page.ts`.
  * @module
  */
 import { checkOptions } from '../../engine/index.ts'
@@ -42,10 +42,6 @@ export { simulate, type RunOptions, type ResponsesOf } from '../../models/framew
 export type { ClaimResult } from '../checks/validate/validate.ts'
 export type { ModuleFunction, StudyInput } from '../study/schema/schema.ts'
 export type { Options, ReplicateOptions, StudyObject } from './experiment.ts'
-export type { PlanAnswer, SizesAnswer } from '../questions/plan/plan-answer.ts'
-export { plan, type PlanQuestion } from './plan.ts'
-export type { RareAnswer, RareValue } from '../questions/rare/run/answer.ts'
-export { rare, type RareOptions } from './rare.ts'
 export type { MeasuredInput } from '../study/schema/measured-schema.ts'
 export type { RecordedValue } from '../../engine/index.ts'
 export type { RequestRow } from '../../models/framework/metrics/request-log.ts'

@@ -10,7 +10,8 @@ import { distributionRows } from '../../analysis/csv/distributions.ts'
 import { readObservations } from '../../analysis/chart/read-observations.ts'
 import { defineModel, RequestAccount, requestMetrics } from '../../models/framework/index.ts'
 import { readClaim } from '../study/metrics/read-claim.ts'
-import { plan, type StudyObject, sweep } from './index.ts'
+import { type StudyObject, sweep } from './index.ts'
+import { plan } from '../../extensions/api.ts'
 
 async function ask(study: object, run: object = { warmUp: 5, horizon: 205 }) {
   const results = await sweep({ ...study, run: { seed: 'keys', replications: 8, ...run } } as StudyObject)

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build, type Plugin, transformSync } from 'esbuild'
-import { mendUsing } from '../../runtime/bundle/mend-using.ts'
+import { mendUsing } from '../../experiments/inputs/user-model/mend-using.ts'
 import { buildRoot, packageRoot } from '../../models/framework/package-root.ts'
 
 const tsconfigRaw = {

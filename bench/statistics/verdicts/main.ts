@@ -4,11 +4,11 @@
  * verdicts (properties.ts) on random systems.
  * @module
  */
-import { findCheapest } from '../../../experiments/questions/cheapest/find-cheapest.ts'
-import { readQuestion } from '../../../experiments/questions/cheapest/read-question.ts'
-import { findLimit } from '../../../experiments/questions/limit/find-limit.ts'
-import { plan } from '../../../experiments/questions/plan/plan.ts'
-import { scenarioOf } from '../../../experiments/questions/plan/scenario.ts'
+import { findCheapest } from '../../../extensions/capacity/search/find-cheapest.ts'
+import { readQuestion } from '../../../extensions/capacity/search/read-question.ts'
+import { findLimit } from '../../../extensions/capacity/limit/find-limit.ts'
+import { plan } from '../../../extensions/capacity/plan/plan.ts'
+import { scenarioOf } from '../../../extensions/capacity/plan/scenario.ts'
 import { countOf, matching, runProgram } from '../../program.ts'
 import { type Case, caseOf, kinds, requests, root } from './cases.ts'
 import { check, executor, fromFile, settingOf, sweep } from './commands.ts'

@@ -1,10 +1,10 @@
 /** Relations between verdicts that hold for any system, so that they can be tested where no answer is known. */
 import { RandomStream } from '../../../engine/index.ts'
 import { overloadsInRun } from '../../../experiments/checks/lint/system-rules.ts'
-import { findCheapest } from '../../../experiments/questions/cheapest/find-cheapest.ts'
-import { readQuestion } from '../../../experiments/questions/cheapest/read-question.ts'
-import { findLimit } from '../../../experiments/questions/limit/find-limit.ts'
-import type { SizedPlan } from '../../../experiments/questions/plan/plan.ts'
+import { findCheapest } from '../../../extensions/capacity/search/find-cheapest.ts'
+import { readQuestion } from '../../../extensions/capacity/search/read-question.ts'
+import { findLimit } from '../../../extensions/capacity/limit/find-limit.ts'
+import type { SizedPlan } from '../../../extensions/capacity/plan/plan.ts'
 import type { Findings } from '../../../experiments/run/sweep/findings.ts'
 import type { PartOf } from '../../../models/parts/index.ts'
 import {

@@ -1,6 +1,6 @@
 /**
  * Commands that show whether results can be reproduced: `why` (which saved runs are out of date), `rerun` (one run
- * against its row), `repeatable` (the same seed twice), `pack` (an archive for others) and `reproduce` (a sample of the
+ * against its row), `pack` (an archive for others) and `reproduce` (a sample of the
  * runs, and the charts).
  * Each is declared in the file of its name. A `*-report.ts` beside it does the work, and is loaded on demand.
  * @module

@@ -9,7 +9,7 @@ import { RandomStream } from '../../../engine/index.ts'
 import { textInLink, wholeTexts } from '../../../experiments/study/study-link.ts'
 import { distRoot } from '../../../models/framework/package-root.ts'
 import { runHere, workInScratchFolder } from '../../testing/run-here.ts'
-import { findShown } from '../explore/find-shown.ts'
+import { findShown } from '../../../extensions/explorer/commands/find-shown.ts'
 
 workInScratchFolder('sharing')
 

@@ -1,10 +1,6 @@
 /**
- * The commands that turn measurements into parameters. Each is declared in the file of its name, and imports its work
- * only when it is called:
- * - `fit`: a distribution for a column. `recorded-column.ts` reads it, `fit-column.ts` reports the fit, and
- *   `study-line.ts` words it as a line of a study.
- * - `calibrate`: the unknown parameters of a system, from a load test or a log (`calibrate-study.ts`).
- * - `measure`: the processor time per request of the user's code (`measure-report.ts`).
+ * `fit` finds a distribution for a column of measurements, and imports its work only when it is called.
+ * `recorded-column.ts` reads the column, `fit-column.ts` reports the fit, and `study-line.ts` words it as a line of a study.
  * @module
  */
 import { InvalidArgumentError } from 'commander'

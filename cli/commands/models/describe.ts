@@ -2,7 +2,7 @@
  * Commands about models: `list` and `describe` show them, `validate` checks their claims, and `new` and `init` write a
  * model or a whole project from the templates in `skeleton.ts`. `new` also copies a bundled model (`copy-model.ts`), and
  * writes a policy (`policy-skeleton.ts`).
- * `describe` loads `describe-formulas.ts`, `describe-network.ts` and `describe-code.ts` only when it needs them.
+ * `describe` loads `describe-formulas.ts` and `describe-network.ts` only when it needs them.
  * @module
  */
 import { resolve } from 'node:path'
@@ -19,6 +19,7 @@ import { mainModels } from '../../terminal/main-models.ts'
 import { fittedTable, wrapped } from '../../terminal/table.ts'
 import { print, warn } from '../../terminal/terminal.ts'
 import { folderOfStudy } from '../../../experiments/study/files/saved-study.ts'
+import { extensions } from '../../../extensions/index.ts'
 
 export function addDescribe(program: Command): void {
   program
@@ -98,7 +99,7 @@ async function describe(given: string, options: { set: string[]; all?: boolean }
   } catch (error) {
     if (!(error instanceof UnknownModelError)) throw error
     refuseSet()
-    return given === 'code' ? (await import('./describe-code.ts')).describeCode() : describePart(given, all, error)
+    return given === 'code' ? (await extensions.code.loadDescription()).describeCode() : describePart(given, all, error)
   }
   if (setsNetwork && known.model.network !== undefined)
     return (await import('./describe-network.ts')).describeNetworks(await singleRun(given, { parameters: set }))

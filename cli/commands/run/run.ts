@@ -1,8 +1,7 @@
 /**
- * The commands that take a model or a study with one set of parameter values: `run`, `explain`, `warm-up`, `long-run`,
- * `limit` and `plan`; and `rare`, which also takes a study's design points. Each is declared in the file of its name,
- * and imports what it computes with only when it is called, so that the program starts fast. `run-output.ts` and the
- * `*-report.ts` files format results. `watched-run.ts` makes the single run of `--trace`, `--trace-code`, `--log`,
+ * The commands that take a model or a study with one set of parameter values: `run`, `warm-up` and `long-run`. Each is
+ * declared in the file of its name, and imports what it computes with only when it is called, so that the program starts
+ * fast. `run-output.ts` formats results. `watched-run.ts` makes the single run of `--trace`, `--trace-code`, `--log`,
  * `--replay`, `--until-event` and `--messages`, in this process. `row-files.ts` writes `--requests` and `--observations`.
  * @module
  */
@@ -40,6 +39,7 @@ import { exitCodes, note, print, printCsv, stop, warn } from '../../terminal/ter
 import { withTypeCheck } from '../../terminal/type-check.ts'
 import { FilesImported } from '../../../experiments/inputs/user-model/files-imported.ts'
 import { unconfirmedNote } from '../../../models/framework/model/copied.ts'
+import { extensions } from '../../../extensions/index.ts'
 
 interface RunOptions extends SettingOptions, ThreadOptions, MessagesOptions {
   metric?: string[]
@@ -220,8 +220,7 @@ async function run(name: string, settings: readonly string[], options: RunOption
 }
 
 async function runSetting(asked: NamedSetting, options: RunOptions): Promise<void> {
-  const study =
-    options.real === true ? (await import('../../../experiments/run/real/real-executor.ts')).forReal(asked) : asked
+  const study = options.real === true ? (await extensions.code.loadRealRun()).forReal(asked) : asked
   const doubts = await doubtsOfStudy(asked)
   doubts.forEach(warn)
   if (watches(options)) return watch(study, options)
@@ -325,7 +324,7 @@ async function makeRuns(study: SingleRunStudy, options: RunOptions): Promise<Run
 }
 
 async function executorForReal({ model }: SingleRunStudy): Promise<Executor> {
-  const { realExecutor } = await import('../../../experiments/run/real/real-executor.ts')
+  const { realExecutor } = await extensions.code.loadRealRun()
   const { attended } = await import('../../terminal/attended.ts')
   const remedy = 'Shorten it, for instance with --replications 1 --warm-up 5s --horizon 1min.'
   return attended(realExecutor(model, { notice: note, remedy }), 'run')

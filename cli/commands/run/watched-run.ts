@@ -14,6 +14,7 @@ import { attended } from '../../terminal/attended.ts'
 import { Interrupted } from '../../terminal/interrupt.ts'
 import { openTraceFile } from './trace-file.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'
+import { extensions } from '../../../extensions/index.ts'
 
 /** Processes listed where a run was stopped. */
 const LISTED = 20
@@ -62,7 +63,7 @@ export async function watchRun(spec: RunSpec, watch: Watch): Promise<Watched> {
   const { trace: path, traceCode, untilEvent = Infinity, log, recorded } = watch
   const file = path === undefined ? undefined : openTraceFile(path, spec.model)
   const ofCode =
-    traceCode === undefined ? undefined : (await import('./code-trace.ts')).openCodeTrace(traceCode, spec.warmUp)
+    traceCode === undefined ? undefined : (await extensions.code.loadTrace()).openCodeTrace(traceCode, spec.warmUp)
   let sim: Simulation | undefined
   let reached: TracedEvent | undefined
   let broken: unknown

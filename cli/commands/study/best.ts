@@ -4,10 +4,27 @@ import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { Judgement } from '../../../experiments/run/precision/until-best.ts'
 import { assignments } from '../../options/assignments.ts'
 import type { Command } from '../../options/command.ts'
-import { addExecutorOptions } from '../../options/executor-options.ts'
+import { addExecutorOptions, type ExecutorChoice } from '../../options/executor-options.ts'
 import { fraction, overridesOf, runCount } from '../../options/options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
-import type { CheapestOptions } from './cheapest.ts'
+import { extensions } from '../../../extensions/index.ts'
+
+/** The options of `best --minimise`. */
+export interface CheapestOptions extends ExecutorChoice {
+  minimise: string
+  until: string
+  within?: string
+  confidence?: number
+  atMost: number
+  exhaustive?: boolean
+  vary?: string[]
+  set: string[]
+  seed?: string
+  replications?: number
+  warmUp?: string
+  horizon?: string
+  json?: boolean
+}
 
 interface BestOptions extends Omit<CheapestOptions, 'minimise' | 'until'> {
   metric?: string
@@ -89,7 +106,7 @@ async function choose(name: string, options: BestOptions): Promise<void> {
   if (options.shard !== undefined)
     throw new Error('--shard: each round depends on all earlier runs; use --executor bullmq or slurm instead.')
   if (minimise !== undefined && until !== undefined)
-    return (await import('./cheapest.ts')).cheapest(name, { ...options, minimise, until })
+    return (await extensions.capacity.loadCheapest()).cheapest(name, { ...options, minimise, until })
   if (minimise !== undefined)
     throw new Error("--minimise needs an objective: add one such as --until 'clients.p99Latency <= 200ms'.")
   if (until !== undefined)

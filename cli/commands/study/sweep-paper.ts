@@ -11,7 +11,7 @@ import { refuseMistakesOfStudy } from '../../../experiments/study/factors/stated
 import { loadWholeStudy } from '../../../experiments/study/files/load-study.ts'
 import { checkPanels, readPaperFile } from '../../../experiments/study/files/paper-file.ts'
 import { packageVersion } from '../../../models/framework/package-root.ts'
-import { withHiddenVariables } from '../../../runtime/box/hidden-values.ts'
+import { withHiddenVariables } from '../../../experiments/inputs/hidden-values.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { exitCodes, print, stop, warn } from '../../terminal/terminal.ts'
 import { type ExecutorChoice, withIncluded } from '../../options/executor-options.ts'

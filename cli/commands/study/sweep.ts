@@ -1,8 +1,8 @@
 /**
  * The commands that work on a whole study: `sweep`, `extend`, `merge`, `worker`, `best`, `lint` and `quickstart`, each
  * declared in the file of its name. `run-sweep.ts` runs a sweep, and `sweep-report.ts` prints its outcome.
- * `--plan`, `--watch` and `--real` lead to `sweep-plan.ts`, `watch.ts` and `real-sweep.ts`. `best --minimise` leads to
- * `cheapest.ts`, and a paper to `sweep-paper.ts`. These are imported only when they are needed.
+ * `--plan` and `--watch` lead to `sweep-plan.ts` and `watch.ts`, and a paper to `sweep-paper.ts`. `--real` and
+ * `best --minimise` lead to extensions. These are imported only when they are needed.
  * The sweep itself is in `experiments/run/sweep/`.
  * @module
  */
@@ -22,6 +22,7 @@ import { assignments } from '../../options/assignments.ts'
 import { pointingToVary } from '../../options/several-levels.ts'
 import { isPaper } from '../results/open-results.ts'
 import { mainMetricsOf } from '../../terminal/main-models.ts'
+import { extensions } from '../../../extensions/index.ts'
 
 interface SweepCommandOptions extends ExecutorChoice, Omit<SettingOptions, 'vary'> {
   vary: string[]
@@ -125,7 +126,7 @@ async function sweepStudy(name: string, given: SweepCommandOptions): Promise<boo
   if (options.real === true) {
     if ('variants' in study)
       throw new Error(`--real measures one design, and ${name} has variants. Choose one with --set variant=NAME.`)
-    await (await import('./real-sweep.ts')).sweepForReal(study, options)
+    await (await extensions.code.loadRealSweep()).sweepForReal(study, options)
     return false
   }
   const out = asked.out ?? (await import('./own-folder.ts')).ownFolder(study)

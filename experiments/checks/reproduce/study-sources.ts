@@ -10,7 +10,7 @@ import { packageRoot, studiesRoot } from '../../../models/framework/package-root
 import { studiesFolder } from '../../../analysis/pack/layout.ts'
 import { type Extracts, extractsFile } from '../../study/files/extracts.ts'
 import { openStudy } from '../../study/files/load-study.ts'
-import { isUserData } from '../../../runtime/bundle/bundle.ts'
+import { isUserData } from '../../inputs/user-model/compiled-data.ts'
 import { fileItem, type PrivateItem, privateItemsOf, type Sharing } from '../../run/store/sharing.ts'
 import { packedDesign, packedManifest, packedStudy } from './packed-text.ts'
 import { describeExtracts, type UsedData, usedData } from './used-data.ts'

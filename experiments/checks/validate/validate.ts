@@ -2,7 +2,7 @@
  * Validates models: simulates the claims in each `validation.ts`, and compares the results with theory or a paper.
  *
  * This file plans the runs; claims about one setting share their runs. An undecided claim gets more replications, up to
- * six times its own number. `judge-claim.ts` gives the verdicts, and `judge-rare-claim.ts` those that need splitting.
+ * six times its own number. `judge-claim.ts` gives the verdicts, and the extension `rare` judges the claims that need splitting.
  * The claims of a study are another matter: see `analysis/claims/`.
  * @module
  */
@@ -99,7 +99,8 @@ export async function validate(names: readonly string[], options: Options): Prom
       for (const { result } of judge(one, records, finalRule(model))) results.push(result)
       continue
     }
-    const { judgeRareClaim } = await import('./judge-rare-claim.ts')
+    const { extensions } = await import('../../../extensions/index.ts')
+    const { judgeRareClaim } = await extensions.rare.loadJudge()
     const result = await judgeRareClaim(model, claim, { seed, signal })
     if (result === undefined) return undefined
     results.push(result)

@@ -1,6 +1,10 @@
 /** Records which of the user's data files are compiled into each program, so that none is shared unnoticed. */
 import { shortHash } from '../../../models/framework/values/hash.ts'
-import { isUserData } from '../../../runtime/bundle/bundle.ts'
+
+export const isInPackage = (path: string): boolean => /(^|[\\/])node_modules[\\/]/.test(path)
+
+/** Whether a file is the user's, and is no JavaScript or TypeScript. Such a file is shared only if the user names it. */
+export const isUserData = (path: string): boolean => !isInPackage(path) && !/\.[mc]?[jt]sx?$/.test(path)
 
 /** Absolute paths, by the hash of a program's text. */
 const dataFiles = new Map<string, ReadonlySet<string>>()

@@ -4,7 +4,6 @@ import { ownCopy } from '../../../models/framework/user-code/import-program.ts'
 import type { System } from '../../../models/framework/model/description.ts'
 import type { PartKind } from '../../../models/framework/systems/parts/part.ts'
 import { programValue, systemEntry } from '../../../models/framework/parameters/programs.ts'
-import type { CodeBox } from '../../../runtime/box/code-part.ts'
 import { compileModule, type FilesRead } from './compile.ts'
 import { importModule } from './register-model.ts'
 
@@ -25,14 +24,14 @@ export async function loadPart(file: string, read?: FilesRead): Promise<PartKind
  * Generates the program of a system: a JavaScript module whose default export is its model. The program is sent to the
  * workers with each run, and is saved with the results: see `Model.program`.
  * @param parts the files that define the user's own kinds of parts
- * @param boxes the parts that run the user's application code
+ * @param boxes the parts that run the user's application code, as plain data
  * @param sources hashes of the user's files that the boxes are made of, by path. They are written into the program as
  *   `sourcesOfCode`
  */
 export async function programOfSystem(
   system: System,
   parts: readonly string[],
-  boxes: readonly CodeBox[] = [],
+  boxes: readonly object[] = [],
   sources: Readonly<Record<string, string>> = {},
 ): Promise<string> {
   // `ownCopy` is the import prefix of the running Meanwhile. Escape it in data, so that it is not taken for an import.

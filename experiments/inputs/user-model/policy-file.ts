@@ -13,8 +13,7 @@ import { decidedByFile, isOfPolicy } from '../../../models/framework/model/polic
 import { type PolicyCall, PolicyError } from '../../../models/framework/model/policy/start.ts'
 import { type PolicySource, unused, withPolicies } from '../../../models/framework/model/with-policies.ts'
 import type { Model, PlainValue } from '../../../models/framework/model/definition.ts'
-import { hooks } from '../../../runtime/bundle/bundle.ts'
-import { patience, Watchdog } from '../../../runtime/node/watchdog.ts'
+import { patience, stepHook, Watchdog } from './watchdog.ts'
 import { compileModule, type FilesRead } from './compile.ts'
 import { noteCompiled } from './compiled-data.ts'
 import { lineAndCall } from './show-error.ts'
@@ -38,7 +37,7 @@ export async function compilePolicy(file: string, read?: FilesRead): Promise<Pol
   read?.add(file)
   if (!existsSync(file) || !statSync(file).isFile())
     throw new Error(`there is no policy file "${relative(process.cwd(), file)}"`)
-  const { withGuardedLoops } = await import('../../../runtime/bundle/guard-loops.ts')
+  const { withGuardedLoops } = await import('./guard-loops.ts')
   const compiled = new Set<string>()
   const body = await compileModule(file, {
     read: compiled,
@@ -50,7 +49,7 @@ export async function compilePolicy(file: string, read?: FilesRead): Promise<Pol
       mainFields: ['module', 'main'],
       define: { 'Math.random': '__meanwhileRandom', 'process.env.NODE_ENV': '"production"' },
       banner: {
-        js: `export default (${hooks.step}, __meanwhileRandom, ${replaced}) => { const module = { exports: {} }, exports = module.exports;`,
+        js: `export default (${stepHook}, __meanwhileRandom, ${replaced}) => { const module = { exports: {} }, exports = module.exports;`,
       },
       footer: { js: ';return module.exports }' },
     },

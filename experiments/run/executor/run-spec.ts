@@ -8,7 +8,7 @@ import { EndedEarly, type RunObserver, type RunOfStudy, toEnd } from '../../../m
 import { simulateWithChecks } from '../../../models/framework/model/checking-run.ts'
 import { refining } from '../../../models/framework/model/detail.ts'
 import { showTo } from '../../../models/framework/model/spectator.ts'
-import { withoutHidden } from '../../../runtime/box/hidden-values.ts'
+import { withoutHidden } from '../../inputs/hidden-values.ts'
 import { type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { endingEarly } from './early-end.ts'
 import { notingUnseeded } from './unseeded.ts'

@@ -47,7 +47,7 @@ export const entriesOfPrograms = {
   always: ['engine/index.js', 'models/framework/index.js', 'models/framework/policies/index.js'],
   withParts: ['models/parts/index.js'],
   withNodes: ['models/framework/protocols/index.js'],
-  withCode: ['runtime/box/code-part.js'],
+  withCode: ['extensions/code/box/code-part.js'],
 } as const
 
 const bundledModel = new RegExp(`"${ownCopy}/(models/[^"]+)"`, 'g')

@@ -1,6 +1,6 @@
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { declaredAdded } from '../../../models/framework/model/added.ts'
-import { hiddenAsIn, isHidden } from '../../../runtime/box/hidden-values.ts'
+import { hiddenAsIn, isHidden } from '../../inputs/hidden-values.ts'
 import { pointId, runId } from '../../study/design/run-id.ts'
 import type { Study } from '../../study/study.ts'
 

@@ -24,7 +24,7 @@ import {
   namesInEnvironment,
   otherValueText,
   variableOf,
-} from '../../../runtime/box/hidden-values.ts'
+} from '../../inputs/hidden-values.ts'
 
 export interface PrivateInput {
   /** What stands for it in the runs. */

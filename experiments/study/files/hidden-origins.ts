@@ -1,5 +1,5 @@
 /**
- * Results keep no hidden value (runtime/box/hidden-values.ts), only the path of the study that has it. From there the
+ * Results keep no hidden value (experiments/inputs/hidden-values.ts), only the path of the study that has it. From there the
  * commands that repeat their runs take it again.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
@@ -7,7 +7,7 @@ import { join, relative, resolve } from 'node:path'
 import { packOf } from '../../../analysis/pack/consent.ts'
 import { variantsFolder } from '../../../analysis/variants.ts'
 import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
-import { originOfHidden } from '../system/code-env.ts'
+import { originOfHidden } from '../../inputs/hidden-values.ts'
 
 /** Its path in a results folder. */
 export const originsFile = 'inputs/env-origins.json'

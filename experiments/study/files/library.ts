@@ -1,24 +1,21 @@
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
-import { relative, resolve } from 'node:path'
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
 import { noteInput, refuseNamedOutput } from '../../../analysis/write-guard.ts'
-import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
-import { shortHash } from '../../../models/framework/values/hash.ts'
 import { listModels, loadModel, UnknownModelError } from '../../../models/framework/catalogue/registry.ts'
 import { onlyData, textProblem } from '../../inputs/measurements/files/data-texts.ts'
 import { distinctTexts, type FileText, fileTexts } from '../../inputs/measurements/files/log-texts.ts'
 import { matchingPaths } from '../../inputs/measurements/files/matching-paths.ts'
 import { MeasurementError } from '../../inputs/measurements/measured-load.ts'
-import type { CodeBox } from '../../../runtime/box/code-part.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
-import { noteCompiled } from '../../inputs/user-model/compiled-data.ts'
-import { FilesImported } from '../../inputs/user-model/files-imported.ts'
 import { registerModel, projectModels, remembered } from '../../inputs/user-model/register-model.ts'
 import type { TextReader } from '../input-reader.ts'
 import { withExtractsIn } from './extracts.ts'
 import { modelData } from './model-data.ts'
 import { originOf } from './saved-study.ts'
 import type { FoundModel, StudyLibrary } from '../study.ts'
+import type { extensions } from '../../../extensions/index.ts'
+import type { BoxesOfSystem } from '../system/code-box.ts'
 import { StudyError } from '../text/study-error.ts'
 
 /**
@@ -60,43 +57,15 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
       )
       const kinds = userParts.flatMap((kind, i) => [[ownParts[i]!, kind] as const, [kind.name, kind] as const])
       const all = new Map([...partKinds, ...kinds])
-      const boxes: CodeBox[] = []
-      const ofCode = new Set<string>()
-      /** The files of `ofCode` whose content is in the program. */
-      const compiled = new Set<string>()
+      let boxes: Promise<BoxesOfSystem> | undefined
       return {
         kinds: all,
-        async addCode({ sources, place, databases = {}, ...given }) {
-          const [{ buildBundle }, { codePart }, { withScripts }, { withLuaEngine }, env] = await Promise.all([
-            import('../../../runtime/bundle/build-bundle.ts'),
-            import('../../../runtime/box/code-part.ts'),
-            import('./sql-scripts.ts'),
-            import('../../../runtime/protocols/redis/lua/find-engine.ts'),
-            import('../system/code-env.ts'),
-          ])
-          // Record the file before bundling, which may fail: a sweep in watch mode must notice when it is fixed.
-          if (sources.inline === undefined) read?.add(resolve(folder, sources.code))
-          const root = realpathSync(folder)
-          const script = (file: string, shown: string): string => (
-            read?.add(file),
-            ofCode.add(file),
-            compiled.add(file),
-            readTextFile(file, 'SQL ', shown)
-          )
-          const filled = Object.entries(databases).map(([called, sql]) => [called, withScripts(sql, root, script)])
-          const imported = new Set<string>()
-          const bundle = withLuaEngine(await buildBundle(folder, sources, ofCode, imported), folder)
-          const box = { ...given, bundle, ...(filled.length > 0 && { databases: Object.fromEntries(filled) }) }
-          boxes.push(env.withHiddenValues(box, place, textReader(folder)))
-          for (const file of ofCode) if (imported.has(file) || !(read instanceof FilesImported)) read?.add(file)
-          const modules = bundle.graph.modules.map(({ path }) => resolve(root, path))
-          for (const file of modules) if (ofCode.has(file)) compiled.add(file)
-          userParts.push(codePart(boxes.at(-1)!))
-          all.set(userParts.at(-1)!.name, userParts.at(-1)!)
+        async addCode(box) {
+          const kind = await (await (boxes ??= newBoxes(folder, read))).add(box)
+          all.set(kind.name, kind)
         },
         async find(system) {
-          const program = await programOfSystem(system, files, boxes, sourcesOf(boxes, folder, ofCode))
-          noteCompiled(textOfValue(program)!, compiled)
+          const program = await (boxes ? (await boxes).programOf(system, files) : programOfSystem(system, files))
           // The program evaluates the user's parts together, and afresh for each run.
           const { build, prepare } = files.length === 0 ? {} : await loadModel(system.name, program)
           const model = { ...modelOfSystem(system, all), ...(build && { build }), ...(prepare && { prepare }), program }
@@ -113,7 +82,18 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
   }
 }
 
-function textReader(folder: string, read?: FilesRead): TextReader {
+/** The list of extensions has their commands too, so it is loaded only for a study with code. */
+async function codeExtension(): Promise<typeof extensions.code> {
+  return (await import('../../../extensions/index.ts')).extensions.code
+}
+
+async function newBoxes(folder: string, read: FilesRead): Promise<BoxesOfSystem> {
+  const { Boxes } = await (await codeExtension()).loadBoxes()
+  return new Boxes(folder, read)
+}
+
+/** Reads the data files of a study in a folder. */
+export function textReader(folder: string, read?: FilesRead): TextReader {
   const inFiles = <T>(path: string, use: (files: string[]) => T): T | undefined => {
     const files = matchingPaths(path, folder).map((one) => resolve(folder, one))
     for (const file of files) read?.add(file)
@@ -149,7 +129,8 @@ export function describing(folder: string): StudyLibrary {
           const { name, sources, env } = box
           // The bundler has the message for a file that is not there.
           if (sources.inline === undefined && !existsSync(resolve(folder, sources.code))) await systems.addCode(box)
-          const kind = (await import('../../../runtime/box/code-kind.ts')).codeKind(name, sources.code, env)
+          const { codeKind } = await (await codeExtension()).loadKind()
+          const kind = codeKind(name, sources.code, env)
           kinds.set(kind.name, kind)
         },
         async find(system) {
@@ -159,25 +140,6 @@ export function describing(folder: string): StudyLibrary {
       }
     },
   }
-}
-
-function sourceText(file: string): string {
-  return readable('', relative('.', file), () => {
-    refuseNamedOutput(file)
-    return readFileSync(file, 'latin1')
-  })
-}
-
-/** The `sourcesOfCode` of some boxes, the same on every machine. */
-function sourcesOf(boxes: readonly CodeBox[], folder: string, files: ReadonlySet<string>): Record<string, string> {
-  const pathOf = (file: string): string => `./${relative(realpathSync(folder), file).replaceAll('\\', '/')}`
-  const hashOf = (file: string): string => shortHash(sourceText(file).replaceAll('\r\n', '\n'), 16)
-  const hidden = boxes.flatMap(({ secretFiles = {} }) => Object.entries(secretFiles))
-  const sources = new Map([
-    ...Array.from(files, (file) => [pathOf(file), hashOf(file)] as const),
-    ...hidden.map(([path, value]) => [`./${path}`, value] as const),
-  ])
-  return Object.fromEntries([...sources].toSorted(([a], [b]) => (a < b ? -1 : 1)))
 }
 
 /** @param what a word before the name of the file in messages, with a space behind it */

@@ -8,7 +8,7 @@
 import { dirname, join, resolve } from 'node:path'
 import type { Settings } from '../../../analysis/command-line.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
-import { withHiddenVariables } from '../../../runtime/box/hidden-values.ts'
+import { withHiddenVariables } from '../../inputs/hidden-values.ts'
 import { readStudy, type Study, type StudyLibrary } from '../study.ts'
 import { type StudySource, StudyText } from '../text/text.ts'
 import { withSettings } from '../text/with-settings.ts'

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { listModels, loadModel } from '../../../models/framework/catalogue/registry.ts'
 import { partKinds } from '../../../models/parts/index.ts'
-import { codeKind } from '../../../runtime/box/code-kind.ts'
+import { extensions } from '../../../extensions/index.ts'
 import { studiesRoot } from '../../../models/framework/package-root.ts'
 import { studyJsonSchema } from '../schema/schema.ts'
 
@@ -11,6 +11,7 @@ export const jsonSchemaFile = join(studiesRoot, 'study.schema.json')
 /** The text of the JSON Schema of study files, with the models of the package. */
 export async function jsonSchemaText(): Promise<string> {
   const models = await Promise.all((await listModels()).map(({ name }) => loadModel(name)))
+  const { codeKind } = await extensions.code.loadKind()
   const schema = studyJsonSchema(models, [...partKinds.values()], codeKind('code', ''))
   // Lines keep its diffs small. Their indentation would be a third of the file.
   return `${JSON.stringify(schema, undefined, 1).replaceAll(/^ +/gm, '')}\n`

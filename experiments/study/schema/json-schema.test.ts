@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { loadModel } from '../../../models/framework/catalogue/registry.ts'
 import { partKinds } from '../../../models/parts/index.ts'
 import { jsonSchemaFile, jsonSchemaText } from '../files/write-json-schema.ts'
-import { codeKind } from '../../../runtime/box/code-kind.ts'
+import { codeKind } from '../../../extensions/code/box/code-kind.ts'
 import { studyJsonSchema } from './schema.ts'
 import { schemaOfModels } from './schema-of-models.ts'
 

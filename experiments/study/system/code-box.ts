@@ -1,9 +1,30 @@
 import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'
-import type { CodeBox } from '../../../runtime/box/code-part.ts'
-import type { CodeSources } from '../../../runtime/bundle/build-bundle.ts'
+import type { System } from '../../../models/framework/model/description.ts'
+import type { PartKind } from '../../../models/framework/systems/parts/part.ts'
 import { codeKeys } from './code-keys.ts'
 import { readMap, wrong } from './part-values.ts'
 import { choices, isMap, type Place } from '../text/place.ts'
+
+/** Code that is written inside a study. */
+export interface InlineCode {
+  /** TypeScript or JavaScript. */
+  readonly text: string
+  /** Line of the study on which it begins, counted from 1. */
+  readonly line: number
+  /** Spaces in front of its lines there. */
+  readonly indent: number
+}
+
+/** What a bundle is made of; paths count from the folder of the study. */
+export interface CodeSources {
+  /** The file of the code; with `inline`, that of the study. */
+  readonly code: string
+  readonly inline?: InlineCode | undefined
+  /** A module whose exports give the responses of parts. */
+  readonly respond?: string | undefined
+  /** Files and folders that the code reads or loads under names that only a run can tell. */
+  readonly files?: readonly string[] | undefined
+}
 
 /** The key `sql` of a station, before its files are read. */
 export interface SqlOfStudy {
@@ -13,11 +34,24 @@ export interface SqlOfStudy {
 }
 
 /** A box of code is a part of a system that runs the user's code. This is its entry in a study, before bundling. */
-export interface BoxOfStudy extends Omit<CodeBox, 'bundle' | 'databases'> {
+export interface BoxOfStudy {
+  readonly name: string
+  readonly run?: string | undefined
+  readonly env?: Readonly<Record<string, PlainValue>> | undefined
+  readonly hosts?: Readonly<Record<string, string>> | undefined
+  readonly respond?: Readonly<Record<string, Readonly<Record<string, unknown>>>> | undefined
   readonly sources: CodeSources
   readonly databases?: Readonly<Record<string, SqlOfStudy>>
   /** Where it is in its study. */
   readonly place: Place
+}
+
+/** Collects the boxes of one system. The extension `code` provides it. */
+export interface BoxesOfSystem {
+  /** @throws if the code or a script cannot be read */
+  add(box: BoxOfStudy): Promise<PartKind>
+  /** As `programOfSystem`, with these boxes. */
+  programOf(system: System, parts: readonly string[]): Promise<string>
 }
 
 /** Keys of a box of code that are not parameters. */

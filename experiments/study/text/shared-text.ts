@@ -1,8 +1,8 @@
-/** The text of a study as others get it: see runtime/box/hidden-values.ts. Its comments and its layout stay. */
+/** The text of a study as others get it: see experiments/inputs/hidden-values.ts. Its comments and its layout stay. */
 import { isAlias, isMap, isNode, isPair, isScalar, type Node, type Pair, parseDocument, visit } from 'yaml'
 import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
-import { hide } from '../../../runtime/box/hidden-values.ts'
+import { hide } from '../../inputs/hidden-values.ts'
 import { linkTo } from '../study-link.ts'
 import { isInlineCode } from '../system/code-box.ts'
 import { expandShortBoxes } from '../system/short-boxes.ts'

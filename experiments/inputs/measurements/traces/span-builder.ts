@@ -1,5 +1,5 @@
 import { getOrInsert } from '../../../../models/framework/values/maps.ts'
-import { workloadOf } from '../cluster/names.ts'
+import { workloadOf } from './workload-names.ts'
 import { MeasurementError, visible } from '../measured-load.ts'
 import {
   type Attributes,

@@ -1,4 +1,5 @@
-import type { Identity } from '../cluster/cluster.ts'
+/** Where a process runs, as far as that is known. */
+export type Identity = Partial<Record<'cluster' | 'namespace' | 'workload' | 'pod' | 'container', string | undefined>>
 
 /** What spans have in common. No other text of a trace is kept. */
 export interface Operation {

@@ -1,0 +1,179 @@
+/**
+ * Where an objective stops holding along one number: the highest load, say. It brackets the boundary by doubling and bisects it, with the
+ * same random numbers at every value. Three places are located: where the estimates cross the threshold, the last value that is shown to
+ * meet the objective, and the first that is shown to miss it. The latter two are a confidence interval of the boundary. While that is
+ * wide, the search is repeated between them with more replications.
+ *
+ * It assumes that the objective holds on one side and fails on the other.
+ */
+import type { Assignment } from '../../../experiments/study/factors/design.ts'
+import { type Criterion, SequentialTest, type Steps } from './sequential-test.ts'
+
+/** A value that was tried. */
+export interface Probe {
+  readonly value: number
+  readonly test: SequentialTest
+  /** Whether the estimates meet the objective. */
+  readonly holds: boolean
+}
+
+export interface BoundaryQuestion extends Criterion {
+  /** Above 0. */
+  readonly start: number
+  /** The test at the start, if it is decided already. */
+  readonly known?: Probe
+  /** Factor between the values that bracket the boundary; default 2. */
+  readonly stride?: number
+  /** Whether the objective holds above the boundary and not below it, as for a number of servers. */
+  readonly holdsAbove: boolean
+  readonly isWhole: boolean
+  /** Every parameter at a value, or a sentence that says why it cannot be run. */
+  parametersAt(value: number): Assignment | string
+  /** Smallest step of the bisection, relative to the boundary. */
+  readonly precision: number
+  /** Replications of each value in the first round. */
+  readonly replications: number
+  /** Most simulation events that a further round may take; only a twentieth of them once the boundary is decided. */
+  readonly events: number
+  /** Whether to double, or halve, no further than this value. */
+  isLast(probe: Probe, before: readonly Probe[]): boolean
+  readonly onProbe?: ((probe: Probe) => void) | undefined
+}
+
+export interface Boundary {
+  /** For an integer, the last value shown to hold. NaN if the estimates meet the objective everywhere or nowhere. */
+  readonly estimate: number
+  /** The value next to the boundary that is shown to meet the objective, and the one that is shown to miss it. */
+  readonly good: Probe | undefined
+  readonly bad: Probe | undefined
+  /** Whether both are there, and within `widest` of the estimate. */
+  readonly isDecided: boolean
+  /** The probes of the last round and the probes decided earlier, from the side that holds to the side that fails. */
+  readonly probes: readonly Probe[]
+  /** Replications of each value in the last round. */
+  readonly replications: number
+}
+
+/** Relative half-width of the interval that is aimed at, and that beyond which the boundary is undecided. */
+export const widths = { wanted: 0.05, widest: 0.1 }
+/** Doublings, or halvings, from the start. */
+const maxDoublings = 40
+/** Doublings, or halvings, that may leave the objective undecided before more replications are tried. */
+const mostUndecided = 2
+/** Each end of the interval is located to this share of its width. */
+const endPrecision = 1 / 5
+/** About so many values are tried in a round. */
+const probesOfRound = 6
+
+/** @throws when a run fails */
+export function* findBoundary(question: BoundaryQuestion): Steps<Boundary> {
+  const { atMost, events } = question
+  const tests = new Map<number, SequentialTest>()
+  let decided: readonly Probe[] = question.known === undefined ? [] : [question.known]
+  let start = question.known === undefined ? question.start : undefined
+  // Each round has half of the probability of error that is left.
+  for (let count = Math.max(3, question.replications), share = 1 / 2; ; share /= 2) {
+    const found = yield* round(question, tests, { decided, start }, count, share)
+    const { good, bad, probes, isDecided } = found
+    const open = probes.filter(({ test }) => !test.fails && test.looked?.judgement.wants === 'more runs')
+    const isNarrow = !question.isWhole && widthOf(found) <= Math.max(widths.wanted, question.precision)
+    if (open.length === 0 || isNarrow || count >= atMost) return found
+    // Only values on the side of a missing end can supply it.
+    const side = open.filter(({ holds }) => holds === (good === undefined))
+    const useful = side.length > 0 ? side : open
+    const needs = useful.map(({ test }) => test.looked?.judgement.needed ?? Infinity)
+    const needed = good === undefined || bad === undefined ? needs.reduce((a, b) => Math.min(a, b)) : 0
+    // The need is itself an estimate.
+    if (needed > 4 * atMost) return found
+    // An interval narrows with the square root of the replications.
+    const times =
+      question.isWhole || needed > 0 ? 3 : Math.min(8, Math.max(2, 1.5 * (widthOf(found) / widths.wanted) ** 2))
+    count = Math.min(atMost, Math.ceil(Math.max(times * count, 1.5 * needed)))
+    const cost = probesOfRound * count * open.at(-1)!.test.runs[0]!.events
+    if (cost > (isDecided ? events / 20 : events)) return found
+    // Without a value that is shown to hold, the next round begins with the one that is easiest to decide.
+    start = good === undefined ? useful[needs.indexOf(needed)]!.value : undefined
+    decided = probes.filter(({ test }) => test.verdict === 'meets' || test.fails)
+  }
+}
+
+function widthOf({ estimate, good, bad }: Pick<Boundary, 'estimate' | 'good' | 'bad'>): number {
+  return good === undefined || bad === undefined ? Infinity : Math.abs(bad.value - good.value) / 2 / estimate
+}
+
+/**
+ * One round of bracketing and bisection, with up to `count` replications of each value.
+ * @param tests by value; they keep their runs from round to round
+ * @param share of this round in the probability of error
+ */
+function* round(
+  question: BoundaryQuestion,
+  tests: Map<number, SequentialTest>,
+  { decided, start }: { readonly decided: readonly Probe[]; readonly start: number | undefined },
+  count: number,
+  share: number,
+): Steps<Boundary> {
+  const { holdsAbove, isWhole, precision, objective, stride = 2 } = question
+  const probes = [...decided]
+  /** @returns undefined if the value cannot be run */
+  function* probeAt(value: number): Steps<Probe | undefined> {
+    const test = tests.get(value) ?? new SequentialTest(question, question.parametersAt(value))
+    tests.set(value, test)
+    yield* test.lookUpTo(count, share)
+    if (test.verdict === 'error') throw new Error(test.reason)
+    if (test.verdict === 'refused') return undefined
+    const holds = !test.fails && test.means() !== undefined && objective.excessOf(test.looked?.values) <= 0
+    const probe = { value, test, holds }
+    probes.push(probe)
+    probes.sort((a, b) => (holdsAbove ? b.value - a.value : a.value - b.value))
+    question.onProbe?.(probe)
+    return probe
+  }
+  /** Doubles or halves beyond one end of the probes until one is shown to be on that side. */
+  function* extend(holds: boolean): Steps {
+    const isShown = ({ test }: Probe): boolean => (holds ? test.verdict === 'meets' : test.fails)
+    /** The nearest value beyond that end that cannot be run. */
+    let refused: number | undefined
+    for (let undecided = 0; undecided <= mostUndecided && probes.length <= maxDoublings && !probes.some(isShown);) {
+      const outwards = holds ? probes.toReversed() : probes
+      const end = outwards.at(-1)!
+      const further =
+        refused === undefined ? end.value * (holds === holdsAbove ? stride : 1 / stride) : (end.value + refused) / 2
+      const value = isWhole ? Math.floor(further) : further
+      const isClose =
+        value === refused || Math.abs(value - end.value) <= (refused === undefined ? 0 : precision * end.value)
+      if (isClose || question.isLast(end, outwards.slice(0, -1))) return
+      const next = yield* probeAt(value)
+      if (next === undefined) refused = value
+      else if (next.holds === holds) undecided++
+    }
+  }
+  if (start !== undefined && (yield* probeAt(start)) === undefined) throw new Error(tests.get(start)!.reason)
+  yield* extend(true)
+  yield* extend(false)
+  for (;;) {
+    const crossing = probes.findIndex(({ holds }) => !holds)
+    const last = probes
+      .slice(0, crossing < 0 ? undefined : crossing)
+      .findLastIndex(({ test }) => test.verdict === 'meets')
+    const first = probes.findIndex(({ test }) => test.fails)
+    const good = probes[last]
+    const bad = probes[first]
+    const gapAt = (i: number): [number, number][] =>
+      i > 0 && i < probes.length ? [[probes[i - 1]!.value, probes[i]!.value]] : []
+    const middle = (gapAt(crossing)[0] ?? [NaN]).reduce((a, b) => a + b) / 2
+    const width = good && bad ? Math.abs(bad.value - good.value) : widths.widest * middle
+    const step = Math.max(isWhole ? 1 : 0, precision * middle, endPrecision * width)
+    // Bisects the widest of three gaps: where the estimates cross, after `good`, and before `bad`.
+    const [value] = [crossing, last + 1, first]
+      .flatMap(gapAt)
+      .filter(([a, b]) => Math.abs(a - b) > step)
+      .sort(([a, b], [c, d]) => Math.abs(c - d) - Math.abs(a - b))
+      .map(([a, b]) => (isWhole ? Math.floor((a + b) / 2) : (a + b) / 2))
+    if (value !== undefined && (yield* probeAt(value)) !== undefined) continue
+    const estimate = isWhole && crossing > 0 ? (good ?? probes[crossing - 1]!).value : middle
+    const isNext = isWhole && good !== undefined && bad !== undefined && width === 1
+    const isDecided = isNext || widthOf({ estimate, good, bad }) <= Math.max(widths.widest, precision)
+    return { estimate, good, bad, isDecided, probes, replications: count }
+  }
+}

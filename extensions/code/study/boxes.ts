@@ -1,0 +1,80 @@
+/**
+ * Turns the boxes of code in a study into kinds of parts. This file bundles each box, `sql-scripts.ts` reads the scripts
+ * of its databases, and `code-env.ts` hides its variables and data files.
+ * @module
+ */
+import { readFileSync, realpathSync } from 'node:fs'
+import { relative, resolve } from 'node:path'
+import { refuseNamedOutput } from '../../../analysis/write-guard.ts'
+import type { FilesRead } from '../../../experiments/inputs/user-model/compile.ts'
+import { noteCompiled } from '../../../experiments/inputs/user-model/compiled-data.ts'
+import { FilesImported } from '../../../experiments/inputs/user-model/files-imported.ts'
+import { programOfSystem } from '../../../experiments/inputs/user-model/know-system.ts'
+import { readTextFile, textReader } from '../../../experiments/study/files/library.ts'
+import type { BoxesOfSystem, BoxOfStudy } from '../../../experiments/study/system/code-box.ts'
+import type { System } from '../../../models/framework/model/description.ts'
+import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
+import type { PartKind } from '../../../models/framework/systems/parts/part.ts'
+import { shortHash } from '../../../models/framework/values/hash.ts'
+import { type CodeBox, codePart } from '../box/code-part.ts'
+import { buildBundle } from '../bundle/build-bundle.ts'
+import { withLuaEngine } from '../protocols/redis/lua/find-engine.ts'
+import { withHiddenValues } from './code-env.ts'
+import { withScripts } from './sql-scripts.ts'
+
+export class Boxes implements BoxesOfSystem {
+  private readonly folder: string
+  private readonly read: FilesRead
+  private readonly boxes: CodeBox[] = []
+  /** The user's files that the boxes are made of. */
+  private readonly files = new Set<string>()
+  /** The files whose content is in the program. */
+  private readonly compiled = new Set<string>()
+
+  /** @param folder of the study */
+  constructor(folder: string, read: FilesRead) {
+    this.folder = folder
+    this.read = read
+  }
+
+  async add({ sources, place, databases = {}, ...given }: BoxOfStudy): Promise<PartKind> {
+    const { folder, read, files } = this
+    // Record the file before bundling, which may fail: a sweep in watch mode must notice when it is fixed.
+    if (sources.inline === undefined) read?.add(resolve(folder, sources.code))
+    const root = realpathSync(folder)
+    const readScript = (file: string, shown: string): string => {
+      for (const set of [read, files, this.compiled]) set?.add(file)
+      return readTextFile(file, 'SQL ', shown)
+    }
+    const scripts = Object.entries(databases).map(([called, sql]) => [called, withScripts(sql, root, readScript)])
+    const imported = new Set<string>()
+    const bundle = withLuaEngine(await buildBundle(folder, sources, files, imported), folder)
+    for (const file of files) if (imported.has(file) || !(read instanceof FilesImported)) read?.add(file)
+    const modules = bundle.graph.modules.map(({ path }) => resolve(root, path))
+    for (const file of modules) if (files.has(file)) this.compiled.add(file)
+    const whole = { ...given, bundle, ...(scripts.length > 0 && { databases: Object.fromEntries(scripts) }) }
+    const box = withHiddenValues(whole, place, textReader(folder))
+    this.boxes.push(box)
+    return codePart(box)
+  }
+
+  async programOf(system: System, parts: readonly string[]): Promise<string> {
+    const program = await programOfSystem(system, parts, this.boxes, this.sources())
+    noteCompiled(textOfValue(program)!, this.compiled)
+    return program
+  }
+
+  /** The `sourcesOfCode` of the program, the same on every machine. */
+  private sources(): Record<string, string> {
+    const root = realpathSync(this.folder)
+    const hashed = Array.from(this.files, (file) => [relative(root, file).replaceAll('\\', '/'), hashOf(file)] as const)
+    const hidden = this.boxes.flatMap(({ secretFiles = {} }) => Object.entries(secretFiles))
+    const sources = new Map([...hashed, ...hidden].map(([path, value]) => [`./${path}`, value]))
+    return Object.fromEntries([...sources].toSorted(([a], [b]) => (a < b ? -1 : 1)))
+  }
+}
+
+function hashOf(file: string): string {
+  refuseNamedOutput(file)
+  return shortHash(readFileSync(file, 'latin1').replaceAll('\r\n', '\n'), 16)
+}

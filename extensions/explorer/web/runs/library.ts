@@ -1,0 +1,122 @@
+import type { PartKind } from '../../../../models/framework/systems/parts/part.ts'
+import { getOrInsert } from '../../../../models/framework/values/maps.ts'
+import type { Model } from '../../../../models/framework/model/definition.ts'
+import { studyOfObject, sourceOfObject } from '../../../../experiments/study/study-object.ts'
+import { readStudy, type Study, type StudyLibrary } from '../../../../experiments/study/study.ts'
+import type { Content } from '../catalogue.ts'
+import { noteFollowers } from '../words/followers.ts'
+import { chosenVariant } from '../../../../experiments/study/variants/overlay.ts'
+import type { VariantStudy } from '../../../../experiments/study/variants/read-variants.ts'
+
+/** Each bundled model, loaded when it is opened. */
+const modules = import.meta.glob<{ default: Model }>('../../../../models/*/*/model.ts')
+
+const pathOf = (name: string): string => `../../../../models/${name}/model.ts`
+const nameOf = (path: string): string => /models\/(.*)\/model\.ts$/.exec(path)![1]!
+
+/** Whether any copy of the explorer has the model of a study; a system names none. */
+export const isBundledModel = (name: string | undefined): boolean =>
+  name === undefined || modules[pathOf(name)] !== undefined
+
+const ownFiles = () => import('./own-files.ts')
+
+/** Each kind of part, in the folder of its name. */
+const partModules = import.meta.glob<PartKind>('../../../../models/parts/*/part.ts', { import: 'default' })
+
+type Kinds = () => Promise<Iterable<readonly [string, PartKind]>>
+
+const allKinds: Kinds = async () => (await import('../../../../models/parts/index.ts')).partKinds
+
+/** Only the kinds that a system names: the others would add up to 90 kB to its page. */
+function kindsIn({ system }: Content): Kinds {
+  return async () => {
+    const loads = Object.values(system!).flatMap(
+      (given) => partModules[`../../../../models/parts/${given?.['part']}/part.ts`] ?? [],
+    )
+    return (await Promise.all(loads.map((load) => load()))).map((kind) => [kind.name, kind])
+  }
+}
+
+/** Where a study finds models, parts and policies on a page. */
+const libraryWith = (partKinds = allKinds): StudyLibrary => ({
+  modelNames: async () => Object.keys(modules).map(nameOf),
+  async findModel(name) {
+    const model = (await modules[pathOf(name)]?.())?.default ?? (await (await ownFiles()).ownModel(name))
+    return model && { model }
+  },
+  loadPolicy: async (path) => (await ownFiles()).ownPolicy(path),
+  async systems(ownParts) {
+    const [loaded, { modelOfSystem }] = await Promise.all([
+      partKinds(),
+      import('../../../../models/framework/systems/system.ts'),
+    ])
+    const kinds = new Map(loaded)
+    for (const path of ownParts) {
+      const kind = await (await ownFiles()).ownPart(path)
+      kinds.set(path, kind).set(kind.name, kind)
+    }
+    return {
+      kinds,
+      // The page only describes a box of code; its runs are done in Node.
+      async addCode(box) {
+        const kind = (await import('./described-box.ts')).describedBox(box)
+        kinds.set(kind.name, kind)
+      },
+      find: async (system) => ({ model: modelOfSystem(system, kinds) }),
+    }
+  },
+  readText: () => undefined,
+})
+
+/** The latest studies by their content as JSON: several views of a page ask for the same. */
+const studies = new Map<string, Promise<Study>>()
+const mostKept = 4
+
+/**
+ * Reads the content of a study file.
+ * @throws {StudyError} for the first problem
+ */
+export function studyOf(content: Content): Promise<Study> {
+  // JSON has the same text for null and infinity.
+  const key = JSON.stringify(content, (_, value) => (value === Infinity ? '.inf' : value))
+  const study = getOrInsert(studies, key, () => readContent(content))
+  study.catch(() => studies.delete(key))
+  if (studies.size > mostKept) studies.delete([...studies.keys()][0]!)
+  return study
+}
+
+async function readContent(content: Content): Promise<Study> {
+  const study = await studyOfObject(content, libraryWith(kindsIn(content))).catch(
+    // A message may name the kinds that the system does not have, or their presets.
+    () => studyOfObject(content, libraryWith()),
+  )
+  return noteFollowers(study)
+}
+
+/**
+ * One variant of a study, as the content of an ordinary one.
+ * @throws {StudyError} for the first problem
+ */
+export async function contentOfVariant(content: Content, variant: string): Promise<Content> {
+  const [source] = chosenVariant(sourceOfObject(content), { variant })
+  return (await readStudy('study', source, libraryWith())).content as Content
+}
+
+/**
+ * Reads a study with all its variants.
+ * @throws {StudyError} for the first problem
+ */
+export async function variantsOf(content: Content): Promise<VariantStudy> {
+  const { readVariants } = await import('../../../../experiments/study/variants/read-variants.ts')
+  return readVariants('study', sourceOfObject(content), libraryWith())
+}
+
+/**
+ * Reads the text of a study file.
+ * @param file its name, for messages
+ * @throws {StudyError} for the first problem, with its place
+ */
+export async function studyOfText(file: string, text: string): Promise<Study> {
+  const { StudyText } = await import('../../../../experiments/study/text/text.ts')
+  return readStudy('study', new StudyText(file, text), libraryWith())
+}
