@@ -158,7 +158,7 @@ async function packStudies(all: readonly StudyToPack[], choice: Choice, out: str
     const manifest = readManifest(one.results)
     await checkRunnable(one.results, manifest)
     const { files, ...ofInputs } = packedInputs(one.sources.study, placeOf(one), choice)
-    inputs.push(...files)
+    inputs.push(files)
     studies.push({ ...one, ...ofInputs, manifest, study: one.sources.name, minutes: await runMinutes(one.results) })
   }
   const sources = all.map((one) => one.sources)
@@ -178,7 +178,7 @@ async function packStudies(all: readonly StudyToPack[], choice: Choice, out: str
     [program.name, program.bytes],
     ...around.files,
     ...sources.flatMap(({ files }) => [...files]),
-    ...inputs,
+    ...inputs.flatMap((files) => [...files]),
     ...allocation,
     ...(ofPaper ? filesOfPaper(ofPaper, ofPaper.file, studies) : []),
   ])

@@ -121,8 +121,8 @@ export function manifestsOf(results: string, manifest = readManifest(results)): 
 export async function checkRunnable(results: string, manifest: Manifest): Promise<void> {
   const inputs = []
   for (const [folder, one] of manifestsOf(results, manifest))
-    inputs.push(...privateInputsOfResults(one, await modelOfResults(join(results, folder), one)))
-  requireInputs(inputs)
+    inputs.push(privateInputsOfResults(one, await modelOfResults(join(results, folder), one)))
+  requireInputs(inputs.flat())
 }
 
 type Redone = Pick<Reproduction, 'runs' | 'rerun' | 'equal' | 'newlyFailed' | 'different' | 'summary'>
