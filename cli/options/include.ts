@@ -4,6 +4,7 @@ import { commandLine } from '../../analysis/command-line.ts'
 import {
   checkNames,
   divide,
+  isUnusedDefault,
   namesOf,
   type PrivateItem,
   privateItemsOf,
@@ -24,14 +25,17 @@ export async function includedNames(
   include: readonly string[] | undefined,
   destination: string,
 ): Promise<readonly string[]> {
-  const names = namesOf(divide(items, []).withheld.filter(({ file, input, heldIn }) => file ?? input ?? heldIn))
+  const names = namesOf(divide(items, []).withheld.filter((item) => !isUnusedDefault(item)))
   const question = [
     `These variables and files may be secret, so they go into ${destination} only if you name them:`,
     ...names.map((name) => `  ${name}`),
-    'Names to include, separated by commas (Enter for none): ',
+    'Names to include, as after --include (Enter for none): ',
   ].join('\n')
   const answer = include === undefined && names.length > 0 ? await askAtTerminal(question) : undefined
-  const words = include ?? answer?.split(',').flatMap((word) => word.trim() || []) ?? []
+  const typed = Array.from(answer?.matchAll(/"([^"]+)"|'([^']+)'|([^\s,]+)/g) ?? [], (found) =>
+    found.findLast(Boolean)!,
+  )
+  const words = include ?? typed
   checkNames(words, items)
   return words
 }

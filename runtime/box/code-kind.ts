@@ -1,4 +1,4 @@
-import { define, type Parameter, type PlainValue, plainValue } from '../../models/framework/parameters/parameter.ts'
+import { define, type Parameter, type PlainValue } from '../../models/framework/parameters/parameter.ts'
 import { ValueProblem } from '../../models/framework/values/value-problem.ts'
 import type { Simulation } from '../../engine/index.ts'
 import { codeKindOf } from '../../models/framework/model/description.ts'
@@ -10,8 +10,7 @@ import station, { type Station } from '../../models/parts/station/part.ts'
 import { cpuMetrics, cpuParameters, cpuSigns, statesExtension } from '../../models/parts/station/extension.ts'
 import { copyLimits } from '../../models/parts/station/endpoint-flow.ts'
 import { expectation } from './expectation.ts'
-import { textOfValue } from '../../models/framework/parameters/data/input-texts.ts'
-import { hide, isHidden, orFromEnvironment } from './hidden-values.ts'
+import { hide, inTheOpen, isHidden, orFromEnvironment } from './hidden-values.ts'
 import { requestMix, requestSequence } from './requests.ts'
 
 export const parameters = {
@@ -62,27 +61,22 @@ const { cpuUsage, throttled, throttledWait } = cpuMetrics
 
 export type Options = PartOptions<typeof parameters & { cpu: typeof cpu }> & Connections
 
-/** The value that a hidden one stands for, if that is at hand. */
-function inTheOpen(value: PlainValue): PlainValue {
-  const text = isHidden(value) ? textOfValue(value) : undefined
-  return text === undefined ? value : plainValue(text)
-}
+/** What the runs have of a variable: its hidden value, the value itself, or whichever they were given. */
+type Form = 'hidden' | 'open' | 'as given'
 
-/**
- * An environment variable. Numbers stay numbers, so that a range of them can be varied.
- * @param isConstant whether its values are hidden in the runs
- */
-function variable(name: string, given: PlainValue, isConstant: boolean): Parameter {
+/** An environment variable. Numbers stay numbers, so that a range of them can be varied. */
+function variable(name: string, given: PlainValue, form: Form): Parameter {
   const expects = 'text, a number, true or false'
-  const usual = isConstant ? given : inTheOpen(given)
+  const usual = form === 'open' ? inTheOpen(given) : given
   const parse = (input: unknown): PlainValue => {
     if (typeof input !== 'string' && typeof input !== 'boolean' && !Number.isFinite(input))
       throw new ValueProblem(input, expects)
     const value = isHidden(input) && input !== given ? orFromEnvironment(input) : (input as PlainValue)
-    if (isConstant) return hide(name, value)
+    if (form === 'hidden') return hide(name, value)
     // A thread does not have the hidden default, and must read a level as the study has read it.
     const isNumber = (typeof given === 'number' || isHidden(given)) && String(Number(value)) === value
-    return isNumber ? Number(value) : inTheOpen(value)
+    if (isNumber) return Number(value)
+    return form === 'open' ? inTheOpen(value) : value
   }
   const kind = typeof usual !== 'number' ? 'text' : Number.isInteger(usual) ? 'integer' : 'real'
   const options = { doc: `Environment variable ${name} of the code.`, default: usual, unit: kind === 'text' ? '' : '1' }
@@ -97,19 +91,18 @@ function cannotRun(): never {
  * The parameters and metrics of a box: a part of a system that runs the user's code, one process per copy. This
  * imports nothing from Node, so that a web page and the schema of study files can use it.
  * @param make makes one copy; without it the kind only describes the box
- * @param constants see `CodeBox.constants`
+ * @param hiddenVariables see `CodeBox.hiddenVariables`
  */
 export function codeKind(
   boxName: string,
   file: string,
   env: Readonly<Record<string, PlainValue>> = {},
   make: (sim: Simulation, options: Options) => Station = cannotRun,
-  constants: readonly string[] = [],
+  hiddenVariables?: readonly string[],
 ): PartKind {
-  const variables = Object.entries(env).map(([name, usual]) => [
-    `env.${name}`,
-    variable(name, usual, constants.includes(name)),
-  ])
+  const formOf = (name: string): Form =>
+    hiddenVariables === undefined ? 'as given' : hiddenVariables.includes(name) ? 'hidden' : 'open'
+  const variables = Object.entries(env).map(([name, usual]) => [`env.${name}`, variable(name, usual, formOf(name))])
   const withVariables = { ...parameters, ...(Object.fromEntries(variables) as object) }
   const signs = { utilisation: { above: 0.98, says: 'the event loop is always busy' } }
   return definePart({

@@ -40,8 +40,8 @@ export interface CodeBox {
   readonly run?: string | undefined
   /** Environment variables; each is a parameter, such as `checkout.env.RETRIES`. */
   readonly env?: Readonly<Record<string, PlainValue>> | undefined
-  /** The variables that the study neither varies nor computes with. Their values are hidden in the runs. */
-  readonly constants?: readonly string[] | undefined
+  /** The variables that the runs hide: those that the study neither varies nor computes with. Absent: none are changed. */
+  readonly hiddenVariables?: readonly string[] | undefined
   /** What stands for each data file, by its path in the bundle: a hidden value, or in results of release 2.0 a variable. */
   readonly secretFiles?: Readonly<Record<string, string>> | undefined
   /** Names of the parts that it calls, by the host names in the code. */
@@ -232,6 +232,6 @@ export function codePart(box: CodeBox): PartKind {
     box.bundle.entry,
     box.env,
     (sim, options) => new (options.cpu === undefined ? PlainCopy : LimitedCopy)(sim, box, options),
-    box.constants,
+    box.hiddenVariables,
   )
 }

@@ -4,7 +4,7 @@ import { hiddenAsIn, hide, revealed, withoutHidden } from './hidden-values.ts'
 
 it('puts the names of variables in place of their values in the message of a run', () => {
   const parameters = { 'api.env.A': hide('A', 'sesame'), 'api.env.B': hide('B', 'open sesame'), n: hide('N', 3) }
-  expect(withoutHidden('3 tries with sesame and open sesame', parameters)).toBe('3 tries with $A and $B')
+  expect(withoutHidden('3 tries with sesame and open sesame', { parameters })).toBe('3 tries with $A and $B')
 })
 
 it('knows a value by the fast hash that results of release 2.0 have', () => {

@@ -8,7 +8,8 @@
 import { scrypt } from '@noble/hashes/scrypt.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { takeFiles, tellOfFile, textOfValue } from '../../models/framework/parameters/data/input-texts.ts'
-import type { ParameterValues, PlainValue } from '../../models/framework/parameters/parameter.ts'
+import { type ParameterValues, type PlainValue, plainValue } from '../../models/framework/parameters/parameter.ts'
+import { sourcesOfCode } from '../../models/framework/parameters/programs.ts'
 import { shortHash } from '../../models/framework/values/hash.ts'
 import { getOrInsert } from '../../models/framework/values/maps.ts'
 
@@ -44,8 +45,8 @@ export function hide(name: string, value: PlainValue): string {
   const assignment = `${name}=${text}`
   const hidden = `$${name}@${getOrInsert(hashes, assignment, () => slowHash(text, name, costs.variable))}`
   // Results of release 2.0 have a fast hash for most values.
-  const stored = `$${name}@${shortHash(assignment, 16)}`
-  takeFiles({ [hidden]: text, [stored]: text })
+  const withFastHash = `$${name}@${shortHash(assignment, 16)}`
+  takeFiles({ [hidden]: text, [withFastHash]: text })
   return hidden
 }
 
@@ -91,17 +92,23 @@ export function orFromEnvironment(hidden: string): string {
   if (text === undefined) return hidden
   const found = hide(variableOf(hidden), text)
   if (textOfValue(hidden) !== undefined) return hidden
-  tellOfFile(otherValueText(variableOf(hidden)))
+  tellOfFile(otherValueText(hidden))
   return found
 }
 
-/** The warning for a variable or a file that stands in for the one of the study, as a reader's own password does. */
-export const otherValueText = (name: string): string =>
-  `${name} differs here from the one that the study had, so the runs may differ too.`
+/** For a variable that has another value in the environment than a hidden one. Other runs may need that value. */
+export const otherValueText = (hidden: string): string =>
+  `${variableOf(hidden)} has another value here than in the study; ${longName(hidden)} sets it for these runs alone.`
 
-/** The message for hidden values whose texts are not at hand. */
-export const missingText = (hidden: readonly string[]): string =>
-  `Missing from the environment: ${namesInEnvironment(hidden).join(', ')}. Results and packs do not keep values under "env". Set the variables, and repeat the command.`
+/** @param needed such as "DB_PASSWORD in the environment" */
+export const missingText = (needed: string): string =>
+  `The runs need ${needed}. Results and packs keep no variable or data file of a box. Provide what is missing, and repeat the command.`
+
+/** The value that a hidden one stands for, if that is at hand; any other value as it is. */
+export function inTheOpen(value: PlainValue): PlainValue {
+  const text = isHidden(value) ? textOfValue(value) : undefined
+  return text === undefined ? value : plainValue(text)
+}
 
 /**
  * The value of a variable as the code gets it.
@@ -110,28 +117,48 @@ export const missingText = (hidden: readonly string[]): string =>
 export function revealed(value: unknown): string {
   if (!isHidden(value)) return String(value)
   const text = textOfValue(value)
-  if (text === undefined) throw new Error(missingText([value]))
+  if (text === undefined) throw new Error(missingText(`${variableOf(value)} in the environment`))
   return text
 }
 
-/** A shorter value is in most messages by chance, characters. */
-const shortestMasked = 4
+/** The fewest characters that are masked in a message. A shorter text is in most messages by chance. */
+const shortestMasked = { variable: 4, ofFile: 8 }
 
-/** A message of a run, with the name of a variable in place of each hidden value that the code has put into it. */
-export function withoutHidden(message: string, parameters: ParameterValues): string {
-  const hidden = Object.values(parameters).filter(isHidden)
-  const names = new Map(hidden.map((one) => [textOfValue(one) ?? '', `$${variableOf(one)}`]))
+const valuesOfFiles = new Map<string, readonly string[]>()
+
+/** What code may quote of a hidden file: its lines, taken apart at quotes and at the separators of keys and cells. */
+function valuesOfFile(hidden: string): readonly string[] {
+  return getOrInsert(valuesOfFiles, hidden, () => {
+    const text = new TextDecoder().decode(Uint8Array.from(atob(textOfValue(hidden) ?? ''), (one) => one.charCodeAt(0)))
+    const values = text.split(/[\r\n"'=,;]|:\s/).map((value) => value.trim())
+    return [...new Set(values)].filter((value) => value.length >= shortestMasked.ofFile)
+  })
+}
+
+/** A message of a run, with the name of a variable or a file in place of each hidden value that the code has put into it. */
+export function withoutHidden(
+  message: string,
+  { parameters, program }: { readonly parameters: ParameterValues; readonly program?: string | undefined },
+): string {
+  const names = new Map<string, string>()
+  for (const [source, hidden] of Object.entries({ ...parameters, ...sourcesOfCode(program) })) {
+    if (!isHidden(hidden)) continue
+    const isFile = source.startsWith('./')
+    const texts = isFile ? valuesOfFile(hidden) : [textOfValue(hidden) ?? '']
+    for (const text of texts)
+      if (text.length >= shortestMasked.variable && message.includes(text))
+        names.set(text, isFile ? `(text of ${source})` : `$${variableOf(hidden)}`)
+  }
+  if (names.size === 0) return message
   // The longest comes first, since one value may be a part of another.
-  const texts = [...names.keys()].filter((text) => text.length >= shortestMasked).sort((a, b) => b.length - a.length)
-  if (texts.length === 0) return message
+  const texts = [...names.keys()].sort((a, b) => b.length - a.length)
   return message.replaceAll(new RegExp(texts.map(RegExp.escape).join('|'), 'g'), (text) => names.get(text)!)
 }
 
 /** Saved parameters, with those values hidden that a design point hides. A value that was a factor is saved in the open. */
 export function hiddenAsIn(point: ParameterValues, saved: ParameterValues): ParameterValues {
   const names = Object.keys(point).filter((name) => isHidden(point[name]) && name in saved)
-  const plain = (value: PlainValue): PlainValue => (isHidden(value) ? (textOfValue(value) ?? value) : value)
   const asInPoint = (name: string): PlainValue =>
-    saved[name] === point[name] ? saved[name]! : hide(variableIn(name)!, plain(saved[name]!))
+    saved[name] === point[name] ? saved[name]! : hide(variableIn(name)!, inTheOpen(saved[name]!))
   return { ...saved, ...Object.fromEntries(names.map((name) => [name, asInPoint(name)])) }
 }

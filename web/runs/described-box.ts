@@ -7,9 +7,9 @@ import { codeKind } from '../../runtime/box/code-kind.ts'
 
 /** The kind of a box of code on a page. Its runs hide `env` as those of a sweep do, but its fields show the values. */
 export function describedBox(box: BoxOfStudy): PartKind {
-  const { env, constants } = hiddenEnv(box, box.place, () => undefined)
-  const kind = codeKind(box.name, box.sources.code, env, undefined, constants)
+  const { env, hiddenVariables } = hiddenEnv(box, box.place, () => undefined)
+  const kind = codeKind(box.name, box.sources.code, env, undefined, hiddenVariables)
   const format = (value: PlainValue): string => textOfValue(String(value)) ?? String(value)
-  for (const name of constants) Object.assign(kind.parameters[`env.${name}`]!, { format })
+  for (const name of hiddenVariables) Object.assign(kind.parameters[`env.${name}`]!, { format })
   return kind
 }

@@ -107,10 +107,12 @@ it.each([
   ['code in a study', 'study.yaml', `system: { ${clients}, api: { code: "export default () => 1" } }`],
   ["a model that the user's own study names", '../own.yaml', 'model: ./kinds/code.ts'],
   ["a module that the user's own model imports", '../own.ts', "export { default } from './kinds/code.ts'"],
+  ["a module that the user's own study imports", '../own.mjs', "export { default } from './kinds/study.mjs'"],
   ["a module that the user's own box imports", '../own.yaml', `system: { ${clients}, api: { code: ./box.ts } }`],
 ])('needs consent for %s', async (_, file, text) => {
   for (const name of ['pack.json', 'SHA256SUMS']) write(`kinds/${name}`, '')
   write('kinds/code.ts', 'throw new Error("it has run")\nexport default () => 1')
+  write('kinds/study.mjs', 'throw new Error("it has run")\nexport default {}')
   write('box.ts', "export { default } from './kinds/code.ts'")
   write(join('kinds', file), text)
   expect(await runHere('run', `./${join('kinds', file)}`)).toMatchObject({

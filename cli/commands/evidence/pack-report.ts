@@ -21,7 +21,14 @@ import type { OpenPaper } from '../results/open-paper.ts'
 import { threadExecutor } from '../../../experiments/run/executor/threads.ts'
 import { checkRunnable, differencesOf, reproduce } from '../../../experiments/checks/reproduce/reproduce.ts'
 import { includedNames } from '../../options/include.ts'
-import { divide, namesOf, refuseHeld, repeatedIn, type Sharing } from '../../../experiments/run/store/sharing.ts'
+import {
+  divide,
+  isUnusedDefault,
+  namesOf,
+  refuseHeld,
+  repeatedIn,
+  type Sharing,
+} from '../../../experiments/run/store/sharing.ts'
 import { neededText } from '../../../experiments/run/store/private-inputs.ts'
 import { packedInputs, refuseOpenValues } from '../../../experiments/checks/reproduce/packed-inputs.ts'
 import { makePack, type PackedStudy, packName, placeOf } from '../../../analysis/pack/make-pack.ts'
@@ -29,7 +36,7 @@ import { minutesText } from '../../../analysis/pack/pack-readme.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { threadsOfMachine } from '../../../experiments/run/executor/machine.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
-import { packageVersion } from '../../../models/framework/package-root.ts'
+import { packageRoot, packageVersion } from '../../../models/framework/package-root.ts'
 import { costFile, runMinutes } from '../../../experiments/checks/reproduce/run-cost.ts'
 import { isBundleOutdated, ownPackage } from '../../../experiments/checks/reproduce/own-package.ts'
 import {
@@ -165,7 +172,7 @@ async function packStudies(all: readonly StudyToPack[], choice: Choice, out: str
   const around = surroundingsOf(...sources.map(({ study }) => study))
   if (around.program === undefined && isBundleOutdated())
     throw new Error(
-      'A model has changed since the last build, so a copy of Meanwhile would hold other code. First run: npm run build',
+      `A bundled model has changed since the last build of ${packageRoot}, so a copy of Meanwhile would hold other code. First run there: npm run build`,
     )
   // The pack then holds this copy of Meanwhile, whole.
   if (around.program === undefined) buildMissingExplorer()
@@ -231,7 +238,7 @@ function reportContents(sources: readonly StudySources[], { included, withheld }
     ...(variables.length > 0 ? [`under "env", the values of ${list(variables)}`] : []),
   ]
   if (taken.length > 0) print(['Besides the study and its results, it has:', ...taken].join('\n  '))
-  const leftOut = namesOf(withheld.filter(({ file, input }) => file ?? input))
+  const leftOut = namesOf(withheld.filter((item) => !isUnusedDefault(item)))
   if (leftOut.length > 0)
     print(`It leaves out ${list(leftOut)}. To share any that is no secret, name it after --include.`)
   if (needs !== undefined) print(`To reproduce it, a reader needs ${needs}.`)

@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { dirname, join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
+import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { unzipFiles } from '../../../analysis/pack/archive.ts'
 import { RandomStream } from '../../../engine/index.ts'
 import { distRoot } from '../../../models/framework/package-root.ts'
@@ -273,4 +274,37 @@ it('includes what is named in answer to the question at a terminal', { tags: 'lo
   const { stdout } = spawnSync('script', ['-qec', pack, '/dev/null'], { cwd: 'asked', input: 'B\n', encoding: 'utf8' })
   expect(stdout).toContain('only if you name them')
   expect(unpack('asked').match(/\w+-value/g)).toEqual(['second-value', 'second-value'])
+})
+
+it('keeps the text of a file out of the message of a failed run', { tags: 'long', timeout: 120_000 }, () => {
+  const code = `import { readFileSync } from 'node:fs'
+    const { url } = JSON.parse(readFileSync('./db.json', 'utf8'))
+    export default () => void setTimeout(() => { throw new Error('cannot connect to ' + url) })`
+  write('failed', { 's.yaml': studyOf({ code }), 'db.json': '{ "url": "postgres://app:PRIVATE@db/shop" }' })
+  expect(command('failed', 'sweep s.yaml --jobs 1').said).toContain('cannot connect to (text of ./db.json)')
+  expect(textIn('failed/results')).not.toContain('PRIVATE')
+})
+
+it(
+  'includes the value that the runs have, and not the default that it replaces',
+  { tags: 'long', timeout: 120_000 },
+  () => {
+    write('replaced', { 's.yaml': studyOf({ ...box, env: { A: 'PRIVATE' } }, { fix: { 'api.env.A': 'dummy' } }) })
+    works('replaced', 'sweep s.yaml --jobs 1')
+    works('replaced', 'pack s.yaml -o p.zip --include A')
+    expect(unpack('replaced')).not.toContain('PRIVATE')
+    expect(works('replaced/unpacked', 'sweep study.yaml --out again --trust --jobs 1')).toContain('= 2 runs')
+  },
+)
+
+it('gives one copy a variable of its own, and withholds that too', { tags: 'long', timeout: 120_000 }, () => {
+  const code = 'export default () => new Promise((done) => setTimeout(done, process.env.A.length))'
+  const api = { code, copies: 2, env: { A: 'x' }, only: { 1: { 'env.A': 'PRIVATE' } } }
+  write('only', { 's.yaml': studyOf(api, { measure: ['clients.meanLatency'] }) })
+  works('only', 'sweep s.yaml --jobs 2')
+  // The copies take turns, and wait 7 ms and 1 ms.
+  const { estimate } = readSummary('only/results/s/summary.csv')[0]!
+  expect(estimate).toBeCloseTo(0.004, 3)
+  expect(works('only', 'pack s.yaml -o p.zip')).toMatch(/a reader needs A_\w{4}, A_\w{4} in the environment/)
+  expect(unpack('only')).not.toContain('PRIVATE')
 })

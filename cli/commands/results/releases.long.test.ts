@@ -117,6 +117,19 @@ it('does not take results for those of a study to which a changed default gives 
   await run('export quorum.yaml --long')
 })
 
+it('repeats the runs of a box of 2.0.0, with a value under fix and a hidden file, and packs them after a sweep', () => {
+  unpack('2.0.0')
+  const command = (line: string): string => {
+    const words = [join(distRoot, 'cli/main.js'), ...line.split(' ')]
+    const { stdout, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8' })
+    return stdout + stderr
+  }
+  expect(command('reproduce box --jobs 1')).toMatch(/2 equal .* REPRODUCED/)
+  expect(command('pack box --study box.yaml')).toContain('error:')
+  command('sweep box.yaml --out box --jobs 1')
+  expect(command('pack box --study box.yaml')).toContain('It leaves out N, M, DB_PASSWORD and .env.')
+})
+
 it('packs a saved study with the present names', async () => {
   unpack('1.3.0')
   await run('chart chord --format svg')

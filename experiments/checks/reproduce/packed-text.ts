@@ -1,12 +1,11 @@
 /** The texts that a pack has in place of the user's: the study without withheld values, and only the table of a design. */
 import { CST, Lexer } from 'yaml'
 import { csvText } from '../../../analysis/csv/csv-text.ts'
-import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
-import { type PlainValue, plainValue } from '../../../models/framework/parameters/parameter.ts'
+import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'
 import { sourcesOfCode } from '../../../models/framework/parameters/programs.ts'
-import { hide, isHidden } from '../../../runtime/box/hidden-values.ts'
+import { hide, inTheOpen } from '../../../runtime/box/hidden-values.ts'
 import { studyRows } from '../../inputs/table/study-table.ts'
-import { namesOf, type Sharing } from '../../run/store/sharing.ts'
+import { isUnusedDefault, type PrivateItem, type Sharing } from '../../run/store/sharing.ts'
 import type { Study } from '../../study/study.ts'
 import { withVariables, type WrittenVariable } from '../../study/text/shared-text.ts'
 import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
@@ -17,15 +16,22 @@ export function packedStudy(text: string, whole: Study | VariantStudy, { include
   if (studies.every(({ model }) => sourcesOfCode(model.program) === undefined)) return text
   const factors = studies.flatMap(({ description }) => description.factors)
   const packedValue = ({ name, parameter, value: written }: WrittenVariable): PlainValue => {
-    const value = isHidden(written) ? plainValue(textOfValue(written) ?? written) : written
+    const value = inTheOpen(written)
     const levels = factors.flatMap((factor) => (factor.name === parameter ? factor.levels : []))
-    if (namesOf(included).includes(name) || levels.includes(value)) return value
+    if (isNamed(name, value, included) || levels.includes(value)) return value
     const hidden = hide(name, written)
     if (withheld.some(({ input }) => input?.value === hidden)) return hidden
     // No run has this default. A level of its kind takes its place, since the kind decides how a range is read.
     return levels.find((level) => Number.isInteger(level) === Number.isInteger(value)) ?? levels[0] ?? hidden
   }
   return withVariables(withoutComments(text), packedValue)
+}
+
+/** A name stands for the values that the runs have. Only if they have none does it stand for a default. */
+function isNamed(name: string, value: PlainValue, included: readonly PrivateItem[]): boolean {
+  const ofName = included.filter((item) => item.name === name)
+  const used = ofName.filter((item) => !isUnusedDefault(item))
+  return (used.length > 0 ? used : ofName).some(({ text }) => text === String(value))
 }
 
 /** Every line keeps its number. */

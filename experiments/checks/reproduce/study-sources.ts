@@ -95,9 +95,13 @@ function designFileOf({ study: { content, design, file } }: { readonly study: St
   return [resolve(folderOfStudy(file), path)]
 }
 
+/** Characters. */
+const shortestCompared = 6
+
 /** A study in TypeScript is shared as it is written, so a value that it spells out cannot stay behind. */
 function heldInModules(item: PrivateItem, modules: readonly string[]): PrivateItem {
-  if (!item.text) return item
+  // A short value that the study takes from the environment may be in its text by chance.
+  if (!item.text || (item.text.length < shortestCompared && process.env[item.name] === item.text)) return item
   const literal = new RegExp(`(?<![\\w.])${RegExp.escape(item.text)}(?![\\w.])`)
   const module = modules.find((file) => literal.test(textOf(file)))
   return module === undefined ? item : { ...item, heldIn: `written in ${relative('.', module)}` }
@@ -123,6 +127,8 @@ function sourcesOf(gathered: Gathered, sharing: Sharing): StudySources {
   for (const file of shared)
     files.set(inPack(file), isDesign(file) ? strToU8(packedDesign(textOf(file))) : bytesOf(file))
   const contents = shared.map((file): readonly [string, string] => [inPack(file), 'read by the study'])
+  for (const file of reached.filter((one) => !shared.includes(one)))
+    contents.push([inPack(file), 'left out by the author; put it here before you sweep the study'])
   const extracted = extracts === undefined ? [] : describeExtracts(extracts)
   const taken = [...shared.map((file) => `${inPack(file)}, ${isDesign(file) ? 'its table' : 'whole'}`), ...extracted]
   if (extracts !== undefined) {

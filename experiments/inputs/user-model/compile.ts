@@ -70,7 +70,7 @@ export async function compileModule(file: string, options: CompileOptions = {}):
   const inputs = [options.inPlace, options.text, options.build]
   const { text, files } = await cachedCompile(file, inputs, () => compile(file, options))
   const paths = files.map((input) => resolve(dirname(file), input))
-  await requireConsent(paths)
+  await requireConsent([file, ...paths])
   const sources: Record<string, string> = {}
   for (const input of files.filter((one) => !/[\\/]node_modules[\\/]/.test(`/${one}`))) {
     const path = resolve(dirname(file), input)

@@ -60,7 +60,7 @@ function* attemptOf(
         return { ...withoutFiles(spec), responses: {}, events, stop, fingerprint, remarks: [backlog], isCutShort: true }
       const all = [...(value.remarks ?? []), ...unseeded.values()].map((remark) => ({
         ...remark,
-        text: withoutHidden(remark.text, spec.parameters),
+        text: withoutHidden(remark.text, spec),
       }))
       return {
         ...withoutFiles(spec),
@@ -114,6 +114,6 @@ export function runOf(spec: RunSpec, eventList?: EventListKind): RunOfStudy {
  */
 export function failedRun(spec: RunSpec, error: string | EndedEarly): RunRecord {
   const failed = { ...withoutFiles(spec), responses: {}, events: 0, stop: 'error', fingerprint: '' } as const
-  if (typeof error === 'string') return { ...failed, error: withoutHidden(error, spec.parameters) }
-  return { ...failed, error: withoutHidden(error.message, spec.parameters), ...(error.soFar && { soFar: error.soFar }) }
+  if (typeof error === 'string') return { ...failed, error: withoutHidden(error, spec) }
+  return { ...failed, error: withoutHidden(error.message, spec), ...(error.soFar && { soFar: error.soFar }) }
 }

@@ -13,7 +13,7 @@ import type { Model } from '../../../models/framework/model/definition.ts'
 import { decidedByFile } from '../../../models/framework/model/policy/policy.ts'
 import { unused } from '../../../models/framework/model/with-policies.ts'
 import { isHidden } from '../../../runtime/box/hidden-values.ts'
-import { originsFile, originsText, recallHidden } from '../../study/files/hidden-origins.ts'
+import { originsFile, originsText, recallFileVariables, recallHidden } from '../../study/files/hidden-origins.ts'
 import { requireConsent } from '../../../analysis/pack/consent.ts'
 import type { DesignPoint } from '../../study/design/plan.ts'
 import { withFreeFactors } from '../../study/factors/free-factors.ts'
@@ -93,6 +93,7 @@ export async function modelOfResults(results: string, of: Manifest | RunRecord):
   const hasCode = program !== undefined && plainSystemIn(textOfValue(program)!) === undefined
   await requireConsent([...(hasCode ? [program] : []), ...policies].map((value) => join(folder, basename(value))))
   await recallHidden(results, async (file) => (await import('../../study/files/load-study.ts')).loadWholeStudy(file))
+  if (program !== undefined) recallFileVariables(results, textOfValue(program)!)
   const model = program === undefined ? (await registerModel(name)).model : await loadModel(name, program)
   const values = 'design' in of ? [...runs, ...levelsOf(of)] : runs
   takeAnyInputs(privateInputsOf(values, model.program, model.parameters))

@@ -21,6 +21,7 @@ import {
   hideFile,
   inEnvironment,
   isHidden,
+  missingText,
   namesInEnvironment,
   otherValueText,
   variableOf,
@@ -29,7 +30,7 @@ import {
 export interface PrivateInput {
   /** What stands for it in the runs. */
   readonly value: string
-  /** Of a file, from the folder of its study; absent for a variable. */
+  /** Of a box's file, its path from the folder of the study; of a model's file, its name. Absent for a variable. */
   readonly path?: string
 }
 
@@ -47,12 +48,13 @@ export function privateInputsOf(
   for (const [name, value] of runs.flatMap((run) => Object.entries(run))) {
     if (typeof value !== 'string' || found.has(value)) continue
     const isAbsentFile = parameters[name]?.kind === 'file' && textOfValue(value) === undefined
-    const path = isAbsentFile ? valueForm.exec(value)?.[1] : pathsOfWholeFiles.get(value)
-    if (path !== undefined) found.set(value, { value, path })
+    if (isAbsentFile || pathsOfWholeFiles.has(value)) found.set(value, { value, path: valueForm.exec(value)![1]! })
     else if (isHidden(value)) found.set(value, { value })
   }
-  const ofCode = Object.entries(sourcesOfCode(program) ?? {}).filter(([, value]) => isHidden(value))
-  return [...found.values(), ...ofCode.map(([path, value]) => ({ value, path: path.slice('./'.length) }))]
+  const ofCode = Object.entries(sourcesOfCode(program) ?? {})
+    .filter(([, value]) => isHidden(value))
+    .map(([source, value]) => (source === value ? { value } : { value, path: source.slice('./'.length) }))
+  return [...found.values(), ...ofCode]
 }
 
 const isAtHand = ({ value }: PrivateInput): boolean => textOfValue(value) !== undefined
@@ -85,12 +87,13 @@ export function takeAnyInputs(inputs: readonly PrivateInput[]): void {
     const text = readHere(input)
     if (text === undefined) continue
     takeFiles({ [input.value]: text })
-    tellOfFile(otherValueText(input.path ?? variableOf(input.value)))
+    const { path, value } = input
+    tellOfFile(path === undefined ? otherValueText(value) : `${path} is not the file that the study had.`)
   }
 }
 
 /**
- * What a machine needs for some inputs, such as "DB_PASSWORD in its environment, and the file .env in its current folder".
+ * What a machine needs for some inputs, such as "DB_PASSWORD in the environment, and .env in the current folder".
  * @param among all inputs of the runs, which decide whether a variable needs its long name
  */
 export function neededText(inputs: readonly PrivateInput[], among = inputs): string {
@@ -104,9 +107,8 @@ export function neededText(inputs: readonly PrivateInput[], among = inputs): str
   ].join(', and ')
 }
 
-/** @throws if one of the inputs of saved runs is not at hand */
+/** @throws if one of the inputs of some runs is not at hand */
 export function requireInputs(inputs: readonly PrivateInput[]): void {
   const missing = inputs.filter((input) => !isAtHand(input))
-  if (missing.length > 0)
-    throw new Error(`The runs need ${neededText(missing, inputs)}. Provide what is missing, and repeat the command.`)
+  if (missing.length > 0) throw new Error(missingText(neededText(missing, inputs)))
 }

@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs'
 import { relative, resolve, sep } from 'node:path'
 import { list } from '../../../analysis/words.ts'
 import { studiesRoot } from '../../../models/framework/package-root.ts'
-import { filesOf, textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
+import { filesOf, pathsOfWholeFiles, textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
 import { didYouMean } from '../../../models/framework/values/suggest.ts'
 import { hiddenIn, isHidden, variableIn, variableOf } from '../../../runtime/box/hidden-values.ts'
 import { dataFilesIn } from '../../inputs/user-model/compiled-data.ts'
@@ -36,6 +36,10 @@ export interface Sharing {
   readonly withheld: readonly PrivateItem[]
 }
 
+/** Whether an item is only a default under `env`, which no run has. */
+export const isUnusedDefault = ({ file, input, heldIn }: PrivateItem): boolean =>
+  file === undefined && input === undefined && heldIn === undefined
+
 export const namesOf = (items: readonly PrivateItem[]): string[] => [...new Set(items.map(({ name }) => name))]
 
 /** The item of a file. Its name cannot be taken for a variable or an option. */
@@ -50,7 +54,10 @@ export function privateItemsOf(whole: Study | VariantStudy): PrivateItem[] {
     const inputs = privateInputsOf(study.points, study.model.program)
     const ofRuns = inputs.map((input): PrivateItem => {
       if (input.path === undefined) return { ...variableItem(input.value), input }
-      return { ...fileItem(resolve(folderOfStudy(whole.file), input.path)), input }
+      return {
+        ...fileItem(resolve(folderOfStudy(whole.file), pathsOfWholeFiles.get(input.value) ?? input.path)),
+        input,
+      }
     })
     const compiled = programsOf(study).flatMap(dataFilesIn)
     const inModel = compiled.map((file) => ({ ...fileItem(file), heldIn: 'compiled into the model' }))
@@ -86,7 +93,7 @@ function openVariables({ points, description, content }: Study): PrivateItem[] {
   return Object.entries(points[0] ?? {}).flatMap(([parameter, value]) => {
     const name = variableIn(parameter)
     if (name === undefined || isHidden(value) || isPublic(parameter)) return []
-    return { name, heldIn: 'in every run, since the study computes with it' }
+    return { name, text: String(value), heldIn: 'in every run, since the study computes with it' }
   })
 }
 
@@ -141,6 +148,6 @@ export function refuseHeld(withheld: readonly PrivateItem[], remedy: (names: rea
   if (held.length === 0) return
   const facts = new Set(held.map(({ name, file, heldIn }) => `${file ? '' : 'the value of '}${name} is ${heldIn}`))
   throw new Error(
-    `Nothing was shared, because ${list([...facts])}. Move each secret under "env", and keep it only there. To share what is no secret, ${remedy(namesOf(held))}`,
+    `Nothing was shared, because ${list([...facts])}. Take any secret out of there; a box can get it from "env". To share what is no secret, ${remedy(namesOf(held))}`,
   )
 }

@@ -8,7 +8,7 @@ import { withStoredIds } from './stored-ids.ts'
 import { pointsOf } from '../../study/design/plan.ts'
 import { contentsOf, filesOf, valueForm } from '../../../models/framework/parameters/data/input-texts.ts'
 import { formerWindowKeys, withFormerDefaults } from '../../../analysis/upgrade/defaults.ts'
-import { hiddenAsIn } from '../../../runtime/box/hidden-values.ts'
+import { hiddenAsIn, isHidden } from '../../../runtime/box/hidden-values.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
@@ -147,7 +147,10 @@ function changedCode({ model: { name, program } }: Study, folder: string): strin
 function changedInputs(study: Study, manifest: Manifest): string[] {
   const recorded = JSON.stringify(manifest)
   const values = Object.keys(contentsOf(pointsOf(study).map(({ parameters }) => filesOf(parameters))))
-  const names = values.filter((value) => !recorded.includes(value)).map((value) => valueForm.exec(value)![1]!)
+  // A hidden value is a parameter, and is compared as one.
+  const names = values
+    .filter((value) => !recorded.includes(value) && !isHidden(value))
+    .map((value) => valueForm.exec(value)![1]!)
   return [...new Set(names)].filter((name) => recorded.includes(`${name}@`))
 }
 

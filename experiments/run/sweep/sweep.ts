@@ -25,8 +25,7 @@ import type { MetricDescription, RunRecord, StudyDescription } from '../../../an
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { packageRoot, packageVersion } from '../../../models/framework/package-root.ts'
-import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
-import { hiddenIn, missingText } from '../../../runtime/box/hidden-values.ts'
+import { privateInputsOf, requireInputs } from '../store/private-inputs.ts'
 import { chosenControls } from '../../study/run-settings/controls.ts'
 import { formulaRows, formulasAt, spread } from '../../study/design/formulas.ts'
 import { hasFormulas } from '../../study/design/has-formulas.ts'
@@ -132,8 +131,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   const measured = await measuredOfSweep(study, out)
   for (const note of measured.notes) options.notice?.(note)
   checkRoom(study, out)
-  const unknown = hiddenIn(JSON.stringify(study.points[0] ?? {})).filter((value) => textOfValue(value) === undefined)
-  if (unknown.length > 0 && !merging) throw new Error(missingText(unknown))
+  if (!merging) requireInputs(privateInputsOf(study.points.slice(0, 1), study.model.program))
   const identity = { study: study.name, model: description.model, set: description.set, real: description.real }
   // Merging accepts runs from any code.
   const code = merging ? undefined : runCode(planSettings(study))

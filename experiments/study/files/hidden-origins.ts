@@ -7,6 +7,8 @@ import { join, relative, resolve } from 'node:path'
 import { packOf } from '../../../analysis/pack/consent.ts'
 import { variantsFolder } from '../../../analysis/variants.ts'
 import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
+import { hide } from '../../../runtime/box/hidden-values.ts'
+import { folderOfStudy } from './saved-study.ts'
 import { originOfHidden } from '../system/code-env.ts'
 
 /** Its path in a results folder. */
@@ -21,6 +23,22 @@ export function originsText(results: string, hidden: readonly string[]): string 
   return origins.length === 0 ? undefined : `${JSON.stringify(Object.fromEntries(origins))}\n`
 }
 
+/** The study files that have those hidden values of some results that are not at hand. */
+function studiesWithMissing(results: string): Set<string> {
+  if (!existsSync(join(results, originsFile))) return new Set()
+  const origins = JSON.parse(readFileSync(join(results, originsFile), 'utf8')) as Record<string, string>
+  const missing = Object.entries(origins).filter(([value]) => textOfValue(value) === undefined)
+  return new Set(missing.map(([, path]) => resolve(results, path)))
+}
+
+/** A program of release 2.0 names a variable for each hidden file. This reads those files, beside their study or here. */
+export function recallFileVariables(results: string, program: string): void {
+  const folders = ['.', ...Array.from(studiesWithMissing(results), folderOfStudy)]
+  for (const [, path, name] of program.matchAll(/^ *"([^"]+)": "(_*FILE_\w+_BASE64)"/gm))
+    for (const file of folders.map((folder) => resolve(folder, path!)).filter(existsSync))
+      hide(name!, readFileSync(file, 'base64'))
+}
+
 /** The studies that are being read for their values. One may be saved in the results that name it. */
 const reading = new Set<string>()
 
@@ -30,10 +48,7 @@ export async function recallHidden(results: string, load: (study: string) => Pro
   if (packOf(results) !== undefined) return
   const variants = existsSync(join(results, variantsFolder)) ? readdirSync(join(results, variantsFolder)) : []
   for (const name of variants) await recallHidden(join(results, variantsFolder, name), load)
-  if (!existsSync(join(results, originsFile))) return
-  const origins = JSON.parse(readFileSync(join(results, originsFile), 'utf8')) as Record<string, string>
-  const missing = Object.entries(origins).filter(([value]) => textOfValue(value) === undefined)
-  for (const file of new Set(missing.map(([, path]) => resolve(results, path)))) {
+  for (const file of studiesWithMissing(results)) {
     if (reading.has(file)) continue
     reading.add(file)
     // Whoever needs a value says that it is missing.

@@ -9,6 +9,8 @@ import { onlyData, textProblem } from '../../inputs/measurements/files/data-text
 import { distinctTexts, type FileText, fileTexts } from '../../inputs/measurements/files/log-texts.ts'
 import { matchingPaths } from '../../inputs/measurements/files/matching-paths.ts'
 import { MeasurementError } from '../../inputs/measurements/measured-load.ts'
+import type { System } from '../../../models/framework/model/description.ts'
+import { hiddenIn } from '../../../runtime/box/hidden-values.ts'
 import type { CodeBox } from '../../../runtime/box/code-part.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
 import { noteCompiled } from '../../inputs/user-model/compiled-data.ts'
@@ -95,7 +97,10 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
           all.set(userParts.at(-1)!.name, userParts.at(-1)!)
         },
         async find(system) {
-          const program = await programOfSystem(system, files, boxes, sourcesOf(boxes, folder, ofCode))
+          const program = await programOfSystem(system, files, boxes, {
+            ...sourcesOf(boxes, folder, ofCode),
+            ...valuesOfCopies(system),
+          })
           noteCompiled(textOfValue(program)!, compiled)
           // The program evaluates the user's parts together, and afresh for each run.
           const { build, prepare } = files.length === 0 ? {} : await loadModel(system.name, program)
@@ -166,6 +171,12 @@ function sourceText(file: string): string {
     refuseNamedOutput(file)
     return readFileSync(file, 'latin1')
   })
+}
+
+/** The hidden values that `only` gives to single copies. They are no parameters, so the program has to list them. */
+function valuesOfCopies({ parts }: System): Record<string, string> {
+  const hidden = hiddenIn(JSON.stringify(Object.values(parts).map(({ only }) => only)))
+  return Object.fromEntries(hidden.map((value) => [value, value]))
 }
 
 /** The `sourcesOfCode` of some boxes, the same on every machine. */

@@ -134,6 +134,10 @@ export async function readModule(file: string, text: string, read?: FilesRead): 
 async function importModule(file: string, read: FilesRead): Promise<{ default?: unknown }> {
   if (/\.m?ts$/.test(file)) return await importProgram(await compileModule(resolve(file), { inPlace: true, read }))
   await requireConsent([file])
+  // Only compiling finds its imports, which may need consent too. Node reports the errors, and loads more than esbuild can.
+  await compileModule(resolve(file), { inPlace: true }).catch((error: unknown) => {
+    if (!(error instanceof ModuleFileError)) throw error
+  })
   // A changed file is imported again, not taken from the module cache.
   return (await import(/* @vite-ignore */ `${pathToFileURL(resolve(file)).href}?${statSync(file).mtimeMs}`)) as object
 }

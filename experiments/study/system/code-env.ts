@@ -19,23 +19,23 @@ function withOrigin({ source }: Place, hidden: string): string {
  * The variables of a box as results have them: every value is hidden.
  * @param place of the box in its study
  * @param readText finds the file of a design
- * @returns also the constants: the variables that the study neither varies nor computes with
+ * @returns also the variables that the study neither varies nor computes with
  */
 export function hiddenEnv(
   box: Pick<CodeBox, 'name' | 'env'>,
   place: Place,
   readText: TextReader,
-): { env: Record<string, PlainValue>; constants: string[] } {
+): { env: Record<string, PlainValue>; hiddenVariables: string[] } {
   const root = new Place(place.source)
   const written = JSON.stringify([root.source.named, ['vary', 'also', 'claims'].map((key) => root.at(key).value)])
   const used = [...written.split(/[^\w.]/), ...namesRead(root, readText)]
-  const constants = Object.keys(box.env ?? {}).filter((name) => !used.includes(`${box.name}.env.${name}`))
+  const hiddenVariables = Object.keys(box.env ?? {}).filter((name) => !used.includes(`${box.name}.env.${name}`))
   // A saved or packed study has values that are hidden already.
   const hideHere = (name: string, value: PlainValue): string =>
     isHidden(value) ? orFromEnvironment(value) : withOrigin(place, hide(name, value))
   const env = Object.entries(box.env ?? {}).map(([name, value]) => [name, hideHere(name, value)])
-  for (const name of constants) for (const value of otherValuesOf(name, place)) hideHere(name, value)
-  return { env: Object.fromEntries(env) as Record<string, PlainValue>, constants }
+  for (const name of hiddenVariables) for (const value of otherValuesOf(name, place)) hideHere(name, value)
+  return { env: Object.fromEntries(env) as Record<string, PlainValue>, hiddenVariables }
 }
 
 /** The values that a study gives to a variable of a box under `fix`, and to single copies under `only`. */

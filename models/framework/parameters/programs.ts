@@ -25,7 +25,8 @@ const sourcesOfPrograms = new Map<string, Readonly<Record<string, string>> | und
 
 /**
  * The user's files that the boxes of code in a program are made of, by `./path`: the hash of a file that is compiled in,
- * or the hidden value that stands for a data file. Undefined if the program has no such box, or is not at hand.
+ * or the hidden value that stands for a data file. A hidden value of single copies is listed under itself.
+ * Undefined if the program has no such box, or is not at hand.
  */
 export function sourcesOfCode(program = ''): Readonly<Record<string, string>> | undefined {
   const text = sourcesOfPrograms.has(program) ? undefined : textOfValue(program)

@@ -4,6 +4,7 @@ import { UnrecoverableError, Worker, type Job } from 'bullmq'
 import type { Redis } from 'ioredis'
 import type { EventListKind } from '../../../../engine/index.ts'
 import { runCodeHash } from '../../store/code-hash.ts'
+import { inEnvironment, otherValueText } from '../../../../runtime/box/hidden-values.ts'
 import { neededText, takeEqualInputs } from '../../store/private-inputs.ts'
 import { packageVersion } from '../../../../models/framework/package-root.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
@@ -91,7 +92,6 @@ export async function serve(options: ServeOptions): Promise<void> {
       return await result.finally(() => underWay.delete(result))
     }
     refused = new Error(problem)
-    leave()
     throw new UnrecoverableError(refusal + problem)
   }
   const worker = new Worker<JobData, JobResult>(queueName, process, {
@@ -103,6 +103,8 @@ export async function serve(options: ServeOptions): Promise<void> {
     maxStalledCount: 1,
   })
   worker.on('error', refusals.onError)
+  // Only once Redis has the refusal, which is how the sweep learns of it.
+  worker.on('failed', () => refused && leave())
   // One that is closed before it is connected fails later, when nobody listens.
   await worker.waitUntilReady().catch(refusals.onError)
   signal.addEventListener('abort', leave)
@@ -154,10 +156,12 @@ async function doRuns(
 function lackOf({ withheld = [] }: JobData): string | undefined {
   const missing = takeEqualInputs(withheld)
   if (missing.length === 0) return undefined
-  return (
-    `The worker on ${hostname()} needs ${neededText(missing, withheld)}, exactly as the study has each. Restart it ` +
-    'with what is missing, or name what is no secret after --include, so that the sweep sends it.'
-  )
+  const others = missing.filter(({ value, path }) => path === undefined && inEnvironment(value) !== undefined)
+  return [
+    `The worker on ${hostname()} needs ${neededText(missing, withheld)}, exactly as the study has each.`,
+    ...others.map(({ value }) => otherValueText(value)),
+    'Restart it with what is missing, or name what is no secret after --include, so that the sweep sends it.',
+  ].join(' ')
 }
 
 /** Why this worker must not do the runs of a job; undefined when it may. */
