@@ -6,6 +6,7 @@
 import { readFileSync, realpathSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { refuseNamedOutput } from '../../../analysis/write-guard.ts'
+import { hiddenIn } from '../../../experiments/inputs/hidden-values.ts'
 import type { FilesRead } from '../../../experiments/inputs/user-model/compile.ts'
 import { noteCompiled } from '../../../experiments/inputs/user-model/compiled-data.ts'
 import { FilesImported } from '../../../experiments/inputs/user-model/files-imported.ts'
@@ -59,7 +60,7 @@ export class Boxes implements BoxesOfSystem {
   }
 
   async programOf(system: System, parts: readonly string[]): Promise<string> {
-    const program = await programOfSystem(system, parts, this.boxes, this.sources())
+    const program = await programOfSystem(system, parts, this.boxes, { ...this.sources(), ...valuesOfCopies(system) })
     noteCompiled(textOfValue(program)!, this.compiled)
     return program
   }
@@ -72,6 +73,12 @@ export class Boxes implements BoxesOfSystem {
     const sources = new Map([...hashed, ...hidden].map(([path, value]) => [`./${path}`, value]))
     return Object.fromEntries([...sources].toSorted(([a], [b]) => (a < b ? -1 : 1)))
   }
+}
+
+/** The hidden values that `only` gives to single copies. They are no parameters, so the program has to list them. */
+function valuesOfCopies({ parts }: System): Record<string, string> {
+  const hidden = hiddenIn(JSON.stringify(Object.values(parts).map(({ only }) => only)))
+  return Object.fromEntries(hidden.map((value) => [value, value]))
 }
 
 function hashOf(file: string): string {
