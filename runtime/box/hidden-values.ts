@@ -8,10 +8,11 @@
 import { scrypt } from '@noble/hashes/scrypt.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { takeFiles, tellOfFile, textOfValue } from '../../models/framework/parameters/data/input-texts.ts'
-import { type ParameterValues, type PlainValue, plainValue } from '../../models/framework/parameters/parameter.ts'
+import type { ParameterValues, PlainValue } from '../../models/framework/parameters/parameter.ts'
 import { sourcesOfCode } from '../../models/framework/parameters/programs.ts'
 import { shortHash } from '../../models/framework/values/hash.ts'
 import { getOrInsert } from '../../models/framework/values/maps.ts'
+import { plainValue } from '../../models/framework/values/numbers.ts'
 
 const form = /\$[A-Za-z_]\w*@[0-9a-f]{16}/g
 

@@ -1,5 +1,6 @@
 /** The items of a list in one line. It needs no parser of YAML, which the explorer would load with it. */
-import { type PlainValue, plainValue } from '../../../models/framework/parameters/parameter.ts'
+import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'
+import { plainValue } from '../../../models/framework/values/numbers.ts'
 
 /** Splits a list at the commas that are outside brackets and quotes. */
 export function itemsOf(text: string): string[] {

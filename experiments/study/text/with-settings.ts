@@ -1,7 +1,7 @@
 /* A study as if the options of a command stood in its file. Problems with their values point at the option, all others at the file. */
 import { runOptions, type Settings } from '../../../analysis/command-line.ts'
 import { writtenLevels } from '../factors/written-levels.ts'
-import { plainValue } from '../../../models/framework/parameters/parameter.ts'
+import { plainValue } from '../../../models/framework/values/numbers.ts'
 import { itemsOf } from '../factors/list-items.ts'
 import { changedSource, isMap } from './place.ts'
 import { StudyError } from './study-error.ts'

@@ -314,9 +314,3 @@ export function orWord<T>(word: string, parameter: Parameter<T>): Parameter<T | 
     format: (value) => (value === word ? word : parameter.format(value)),
   }
 }
-
-/** A text as the number or the truth value that it spells exactly, if any, so that a study file needs no quotes. */
-export function plainValue(text: string): PlainValue {
-  if (text === 'true' || text === 'false') return text === 'true'
-  return Number.isFinite(Number(text)) && String(Number(text)) === text ? Number(text) : text
-}

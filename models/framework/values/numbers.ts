@@ -14,3 +14,9 @@ export const roundedPercent = (share: number): string => `${Math.round(100 * sha
 
 /** A percentage with a fixed number of decimals, for the column of a table. */
 export const fixedPercent = (share: number, decimals = 1): string => `${(100 * share).toFixed(decimals)} %`
+
+/** A text as the number or the truth value that it spells exactly, if any, so that a study file needs no quotes. */
+export function plainValue(text: string): string | number | boolean {
+  if (text === 'true' || text === 'false') return text === 'true'
+  return Number.isFinite(Number(text)) && String(Number(text)) === text ? Number(text) : text
+}
