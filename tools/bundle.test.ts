@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { renderPdf } from '../analysis/chart/files/pdf.ts'
@@ -26,21 +26,35 @@ system:
   web: { part: station, work: 20ms }
 `
 
-it.each([
-  ['--help', 10, /engine|studies/],
-  ['run queueing/mmc --horizon 600', 36, /studies|systems|vega|acorn/],
-  ['run system.yaml --until-event 1', 40, /results|vega|acorn/],
-  ['describe system.yaml', 70, /vega|acorn/],
-])('loads few files, and no large one that it does not need: %s', (command, most, needless) => {
+/** The files of the scripts that a command loads. */
+function loadedBy(command: string): string[] {
   using folder = scratchFolder('loaded')
   writeFileSync(join(folder.path, 'system.yaml'), system)
   writeFileSync(join(folder.path, 'counter.mjs'), counter)
   const words = ['--import', './counter.mjs', join(distRoot, 'cli', 'main.js'), ...command.split(' ')]
   execFileSync(process.execPath, words, { cwd: folder.path })
-  const loaded = readFileSync(join(folder.path, 'loaded.txt'), 'utf8').split('\n')
+  return readFileSync(join(folder.path, 'loaded.txt'), 'utf8').split('\n')
+}
+
+it.each([
+  ['--help', 10, /engine|studies/],
+  ['run queueing/mmc --horizon 600', 36, /studies|systems|input-reader|vega|acorn/],
+  ['run system.yaml --until-event 1', 40, /results|vega|acorn/],
+  ['describe system.yaml', 70, /vega|acorn/],
+])('loads few files, and no large one that it does not need: %s', (command, most, needless) => {
+  const loaded = loadedBy(command)
   // If there are more, add the module that imports them to a group in bundle.ts.
   expect(loaded.length).toBeLessThanOrEqual(most)
   expect(loaded.filter((url) => needless.test(url.split('/').at(-1)!))).toEqual([])
+})
+
+// These limits only fall.
+it.each([
+  ['--help', 0.63e6],
+  ['run threads/thread-pool --replications 2', 2.5e6],
+])('%s loads at most %d bytes of scripts', (command, most) => {
+  const files = loadedBy(command).filter((url) => !url.endsWith('/counter.mjs'))
+  expect(files.reduce((sum, url) => sum + statSync(new URL(url)).size, 0)).toBeLessThanOrEqual(most)
 })
 
 it('keeps the names of the classes of the engine, which messages show', () => {

@@ -31,6 +31,8 @@ const programs = [
   'extensions/rare/run/worker.js',
   'experiments/run/executor/worker.js',
   'extensions/code/real/child/main.js',
+  // Required when a parameter names a file.
+  'experiments/study/input-reader.js',
   // For links to the explorer, and for models that tests add to a copy of the package.
   'experiments/study/study-link.js',
   'models/framework/model/definition.js',
@@ -65,8 +67,22 @@ const groups: Readonly<Record<string, readonly string[]>> = {
   engine: ['engine/index.js'],
   models: ['models/framework/model/definition.js', 'models/framework/model/simulate.js'],
   workers: ['experiments/run/executor/execute-run.js'],
-  runs: ['experiments/study/files/named-model.js', 'cli/commands/run/remarks.js', 'cli/commands/run/watched-run.js'],
+  runs: [
+    'experiments/study/files/named-model.js',
+    'cli/commands/run/remarks.js',
+    'cli/terminal/attended.js',
+    'experiments/run/executor/serial.js',
+  ],
   results: ['experiments/run/sweep/run-study.js', 'cli/commands/run/run-output.js'],
+  // What the main models share with the parts of systems.
+  queues: [
+    'models/framework/policies/admission.js',
+    'models/algorithms/queue/ranked-line.js',
+    'models/algorithms/clients/arriving.js',
+    'models/algorithms/clients/classes.js',
+    'models/algorithms/clients/replay.js',
+    'models/framework/systems/parts/presets.js',
+  ],
   systems: [
     'models/framework/systems/system.js',
     'models/parts/station/part.js',

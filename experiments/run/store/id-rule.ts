@@ -1,5 +1,7 @@
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
-import { declaredAdded } from '../../../models/framework/model/added.ts'
+import { declaredAdded, missingParameters } from '../../../models/framework/model/added.ts'
+import type { Model } from '../../../models/framework/model/definition.ts'
+import type { ParameterValues } from '../../../models/framework/parameters/parameter.ts'
 import { hiddenAsIn, isHidden } from '../../inputs/hidden-values.ts'
 import { pointId, runId } from '../../study/design/run-id.ts'
 import type { Study } from '../../study/study.ts'
@@ -15,6 +17,19 @@ export interface IdRule {
   readonly mayAllMove?: boolean
   /** See `moving`. */
   readonly moved?: (run: RunRecord) => RunRecord
+}
+
+/**
+ * The parameters that the model of some results has gained since, each with the value that those results count as
+ * having. At that value a parameter is left out of run ids, so the saved ids stay valid.
+ */
+export function addedSince(
+  model: Model,
+  { parameters, metrics, added }: StudyDescription,
+): ParameterValues | undefined {
+  const known = [...parameters, ...metrics].map(({ name }) => name)
+  const all = { ...missingParameters(model, known), ...added }
+  return Object.keys(all).length === 0 ? undefined : all
 }
 
 type Planned = Pick<Study, 'description' | 'model' | 'points'>

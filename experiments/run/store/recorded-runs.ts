@@ -16,7 +16,7 @@ import {
 } from '../../study/design/plan.ts'
 import { pointId } from '../../study/design/run-id.ts'
 import { modelData } from '../../study/files/model-data.ts'
-import { addedSince } from './stored-ids.ts'
+import { addedSince } from './id-rule.ts'
 
 /** A design point of finished results. */
 export interface RecordedPoint {

@@ -1,25 +1,13 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Manifest, readManifest } from '../../../analysis/manifest.ts'
-import type { PlainValue, StudyDescription } from '../../../analysis/record.ts'
+import type { PlainValue } from '../../../analysis/record.ts'
 import { missingParameters } from '../../../models/framework/model/added.ts'
-import type { Model } from '../../../models/framework/model/definition.ts'
 import { pointId } from '../../study/design/run-id.ts'
 import type { Study } from '../../study/study.ts'
+import { addedSince } from './id-rule.ts'
 import { firstRecords } from './journal.ts'
 import type { ParameterValues } from '../../../models/framework/parameters/parameter.ts'
-
-/**
- * The parameters that the model of some results has gained since, each with the value that those results count as
- * having. At that value a parameter is left out of run ids, so the saved ids stay valid.
- */
-export function addedSince(
-  model: Model,
-  { parameters, metrics, added }: StudyDescription,
-): ParameterValues | undefined {
-  const known = [...parameters, ...metrics].map(({ name }) => name)
-  return orNothing({ ...missingParameters(model, known), ...added })
-}
 
 /**
  * A study whose runs have the ids that they have in some results folders, though these were made when the model had fewer parameters.

@@ -3,7 +3,7 @@ import { isBundled } from '../../../models/framework/catalogue/registry.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
 import { registerModel, projectModels } from '../../inputs/user-model/register-model.ts'
-import { inputReader } from '../input-reader.ts'
+import { readerOnDemand } from './reader-on-demand.ts'
 import { withPoliciesOfSettings } from '../policies.ts'
 import { type SingleRunOptions, type SingleRunStudy, studyOfRun } from '../run-settings/single-run.ts'
 import type { Study } from '../study.ts'
@@ -78,7 +78,7 @@ export async function singleRun(
     const { settingOfStudy } = await import('../setting.ts')
     const [from, parameters] = await loadChosen(given, options.parameters, read, onDisk, named)
     return {
-      ...withFiles(inputReader(readText, from.content.logs), () => settingOfStudy(from, { ...options, parameters })),
+      ...withFiles(readerOnDemand(readText, from.content.logs), () => settingOfStudy(from, { ...options, parameters })),
       from,
       called: given,
     }
@@ -87,9 +87,9 @@ export async function singleRun(
   const model = await withPoliciesOfSettings(plain.model, options.parameters, library)
   const found = {
     ...plain,
-    model: withFiles(inputReader(readText), () => withFieldsOf(model, [options.parameters], named)),
+    model: withFiles(readerOnDemand(readText), () => withFieldsOf(model, [options.parameters], named)),
   }
   const { name } = found.model
   const isPath = !(isBundled(name) || projectModels().has(name))
-  return { ...withFiles(inputReader(readText), () => studyOfRun(found, options)), ...(isPath && { called: given }) }
+  return { ...withFiles(readerOnDemand(readText), () => studyOfRun(found, options)), ...(isPath && { called: given }) }
 }
