@@ -62,6 +62,14 @@ describe.skipIf(!hasDuckDb)('a query', () => {
     ])
   })
 
+  it.each([
+    ['select 1 as a; select 2 as b', [[2]]],
+    ['create table few as from runs limit 3; select 1; select count(*) from few; -- the end', [[3]]],
+    ['select * from runs; show tables', [['runs']]],
+  ])('gives the answer of the last statement of %s', async (sql, rows) => {
+    expect((await queryResults(sql, folders)).rows).toEqual(rows)
+  })
+
   it('sees the levels of keys as columns, and none in a study without keys', async () => {
     const metrics = [
       { name: 'wait[0.5]', unit: 's', doc: '', by: 'size' },

@@ -25,7 +25,8 @@ export interface QueryResult {
 
 /**
  * Asks results folders a question in SQL (the dialect of DuckDB). The tables are those of `tableDocs`. They are
- * loaded into memory, and the query itself can neither read nor write the user's files.
+ * loaded into memory, and the query itself can neither read nor write the user's files. Of several statements, the last
+ * gives the answer.
  * @param folders Results folders of one study or several.
  * @throws AnalysisError when DuckDB is not installed, a folder has no sound results, or the SQL cannot be run.
  */
@@ -36,7 +37,10 @@ export async function queryResults(
 ): Promise<QueryResult> {
   using scratch = scratchFolder('sql')
   return await withTables(folders, sql, scratch.path, loadDuckDb, async (connection, query) => {
-    const result = await connection.runAndReadAll(query)
+    const statements = await connection.extractStatements(query)
+    const run = async (index: number) => (await statements.prepare(index)).runAndReadAll()
+    for (let index = 0; index < statements.count - 1; index++) await run(index)
+    const result = await run(statements.count - 1)
     return { columns: result.columnNames(), rows: result.getRowsJS().map((row) => row.map(plain)) }
   })
 }

@@ -44,6 +44,7 @@ interface Copies {
 export async function loadCopy(connection: DuckDBConnection, { table, path, columns }: CsvCopy): Promise<void> {
   // Quoting and delimiter are given: guessing them reads the file once more, and may guess wrong.
   const format = `header = true, delim = ',', quote = '"', escape = '"', new_line = '\\n', hive_partitioning = false`
+  await connection.run('CREATE SCHEMA IF NOT EXISTS loaded')
   await connection.run(`CREATE TABLE ${table} AS FROM read_csv(${sqlText(path)}, ${format}, ${columns})`)
   const texts = await connection.runAndReadAll(
     `SELECT column_name FROM (DESCRIBE ${table}) WHERE column_type = 'VARCHAR'`,
@@ -181,7 +182,8 @@ function tableOf(
   const names = [...columns.values()].map(sqlText).join(', ')
   const known = Object.entries(types).filter(([, type]) => type !== '')
   const listed = known.map(([name, type]) => `${sqlText(columns.get(name)!)}: ${sqlText(type)}`).join(', ')
-  const table = `loaded_file_${files.length}`
+  // `show tables` does not list another schema.
+  const table = `loaded.file_${files.length}`
   const path = join(folder, `${table}.csv`)
   write(original, path)
   files.push({ table, original, path, columns: `names = [${names}], types = {${listed}}` })
