@@ -164,6 +164,15 @@ figures: [{ id: one, charts: [wait/busy, idle/busy] }, { id: two, charts: [idle/
     await passes('reproduce own --jobs 1')
   })
 
+  it.each([
+    ['beside', ''],
+    ['fresh', ' --fresh'],
+  ])('keeps a chart that was in the folder %s before the paper', async (out, option) => {
+    await passes(`chart wait.yaml busy --format svg --out ${out}`)
+    await passes(`sweep thesis.yaml --jobs 1 --out ${out}${option}`)
+    expect(['busy', 'one'].map((id) => existsSync(`${out}/charts/${id}.svg`))).toEqual([true, true])
+  })
+
   it('loses a renamed figure in every look, but no file of the user', async () => {
     writeFileSync('results/thesis/charts/drawing.svg', 'Mine')
     writeFileSync('thesis.yaml', thesis.replace('id: two', 'id: three'))

@@ -56,12 +56,12 @@ export function refuseOtherPaper({ name, file, folder }: PaperInFolder): void {
 
 /**
  * Checks the folder of a paper before any run.
- * @param isAnyReplaced whether the user has agreed to lose another paper that the folder holds
+ * @param mayReplaceOtherPaper whether the user has agreed to lose another paper that the folder holds
  * @throws AnalysisError if the files of the paper cannot be written into it
  */
-export function checkPaperFolder(paper: PaperInFolder, isAnyReplaced: boolean): void {
+export function checkPaperFolder(paper: PaperInFolder, mayReplaceOtherPaper: boolean): void {
   const { folder, figures } = paper
-  if (!isAnyReplaced || !holdsPaper(folder)) refuseOtherPaper(paper)
+  if (!mayReplaceOtherPaper || !holdsPaper(folder)) refuseOtherPaper(paper)
   const names = [...Object.values(paperTexts), ...figures.flatMap(({ id }) => pathsOfChart(id))]
   checkFolder(folder, [paperFile, ...knownFiles(folder, names)])
 }
@@ -73,10 +73,10 @@ const isOfFigures = (name: string, figures: readonly FigureSpec[]): boolean =>
 /** Deletes the figures that a paper no longer has, or now has with other panels. */
 export function deleteDroppedFigures({ folder, figures }: PaperInFolder): void {
   const earlier = storedPaper(folder)?.figures ?? []
-  const kept = figures.filter(({ id, charts }) =>
-    earlier.every((one) => one.id !== id || isDeepStrictEqual(one.charts, charts)),
+  const dropped = earlier.filter(
+    ({ id, charts }) => !figures.some((one) => one.id === id && isDeepStrictEqual(one.charts, charts)),
   )
-  deleteResults(folder, (name) => name.startsWith('charts/') && !isOfFigures(name, kept))
+  deleteResults(folder, (name) => isOfFigures(name, dropped))
 }
 
 /**

@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { deleteResults } from '../../../analysis/atomic-file.ts'
 import { commandLine, type Settings, settingWords } from '../../../analysis/command-line.ts'
 import { resultsOf } from '../../../analysis/manifest.ts'
+import { holdsPaper } from '../../../analysis/own-files.ts'
 import { paperTexts, studiesFolder } from '../../../analysis/pack/layout.ts'
 import { checkPaperFolder } from '../../../analysis/paper/paper-folder.ts'
 import { drawPaper, writeTexts } from '../../../analysis/paper/paper.ts'
@@ -57,7 +58,7 @@ export async function sweepPaper(
   )
   checkPaperFolder({ name, file: given, folder, figures }, fresh && out !== undefined)
   const { included } = plan ? choice : await withIncluded(choice, loaded)
-  if (fresh && !plan) deleteResults(folder, () => true)
+  if (fresh && !plan && holdsPaper(folder)) deleteResults(folder, () => true)
   let isComplete = true
   for (const study of listed) {
     // Other commands find the file of a study by the command in its manifest.
