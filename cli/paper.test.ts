@@ -190,6 +190,16 @@ figures: [{ id: one, charts: [wait/busy, idle/busy] }, { id: two, charts: [idle/
     await passes('sweep thesis.yaml --jobs 1')
   })
 
+  it('keeps an edited figure without its list', async () => {
+    const paths = ['results/thesis/.meanwhile-files', 'results/thesis/charts/one.svg']
+    const before = paths.map(read)
+    rmSync(paths[0]!)
+    writeFileSync(paths[1]!, 'Mine')
+    expect((await run('sweep wait.yaml --jobs 1')).err).toContain('one.svg, which Meanwhile has not written')
+    expect(read(paths[1]!)).toBe('Mine')
+    paths.forEach((path, i) => writeFileSync(path, before[i]!))
+  })
+
   it.each([
     ['sweep more/thesis.yaml', 'another paper with the same name'],
     ['sweep more/thesis.yaml --fresh', 'another paper with the same name'],

@@ -39,7 +39,8 @@ export function hasSignature(name: string, path: string): boolean {
 /** The files that Meanwhile has written into the folder of results or of a paper, judged by their content. */
 export function recognisedFiles(folder: string): Entry[] {
   const isOfPaper = holdsPaper(folder)
-  if (!isOfPaper && !holdsResults(folder)) return []
+  // Authors edit the figures and texts of a paper, so only those of a pack are taken for Meanwhile's.
+  if (isOfPaper ? !existsSync(join(folder, '..', 'SHA256SUMS')) : !holdsResults(folder)) return []
   const matching = (below: string, test: (name: string, path: string) => boolean): string[] =>
     namesIn(join(folder, below)).flatMap((name) => (test(name, join(folder, below, name)) ? below + name : []))
   const { charts = [], figures = [] } =
@@ -47,13 +48,12 @@ export function recognisedFiles(folder: string): Entry[] {
     {}
   const isChart = (ids: readonly string[]) => (name: string, path: string) =>
     ids.includes(chartFile.exec(name)?.[1] ?? '') && isFile(path)
-  const looks = namesIn(join(folder, 'charts')).filter((name) => lookFolder.test(name))
+  const lookFolders = namesIn(join(folder, 'charts')).filter((name) => lookFolder.test(name))
   const declared = isChart([...charts, ...figures].map(({ id }) => id))
-  // Authors edit the texts of a paper, so only those of a pack are taken for Meanwhile's.
-  const texts = isOfPaper && existsSync(join(folder, '..', 'SHA256SUMS')) ? ['methods.tex', 'parameters.tex'] : []
+  const texts = isOfPaper ? ['methods.tex', 'parameters.tex'] : []
   const names = [
     ...(isOfPaper ? [] : ['', 'previous-tables/', 'slurm/'].flatMap((below) => matching(below, hasSignature))),
-    ...['charts/', ...looks.map((name) => `charts/${name}/`)].flatMap((below) => matching(below, declared)),
+    ...['charts/', ...lookFolders.map((name) => `charts/${name}/`)].flatMap((below) => matching(below, declared)),
     ...matching('', (name, path) => texts.includes(name) && isFile(path)),
     ...(existsSync(join(folder, 'rare.json')) ? matching('', isChart(['probability', 'mean-time'])) : []),
   ]
