@@ -359,6 +359,14 @@ describe('a results folder', () => {
     expect(await succeed(`${sweep} --fresh`)).toContain('3 replications = 9 runs\n')
   })
 
+  it('merges the replications that its shards have asked for, though its tables had more', async () => {
+    await succeed(`${sweep} --replications 8`)
+    write('sizes.yaml', sizes.replace('8s', '6s'))
+    for (const shard of ['1/2', '2/2']) await succeed(`${sweep} --replications 4 --shard ${shard}`)
+    expect((await run('merge sizes.yaml --out out')).code).toBe(0)
+    expect(read('out/runs.csv').trim().split('\n')).toHaveLength(1 + 2 * 4)
+  })
+
   it('keeps its runs when an option asks for more replications', async () => {
     expect(await succeed(`${sweep} --replications 5`)).toContain('10 runs (6 were there already)')
     expect(await succeed('extend sizes.yaml --by 1 --jobs 1 --out out')).toContain('12 runs (10 were there already)')

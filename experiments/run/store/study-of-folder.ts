@@ -46,17 +46,16 @@ export async function studyOfFolder(
   return { study: studies.toSorted((a, b) => b.description.replications - a.description.replications)[0]!, out }
 }
 
-/** The settings of the tables in a folder, and of its shards if they are to be merged or there are no tables. */
+/** The settings of the shards in a folder if they are to be merged, or else of its tables, or else of its journals. */
 function settingsOf(folder: string, isMerging: boolean): Settings[] {
-  const ofTables = hasManifest(folder) ? [readManifest(folder).study.set ?? {}] : []
-  if (ofTables.length > 0 && !isMerging) return ofTables
   const journals = journalFiles(folder)
   const shards = journals.filter((file) => basename(file) !== Journal.fileName)
-  const ofJournals = (ofTables.length + shards.length > 0 ? shards : journals).flatMap((file) => {
+  if (hasManifest(folder) && !(isMerging && shards.length > 0)) return [readManifest(folder).study.set ?? {}]
+  const settings = (shards.length > 0 ? shards : journals).flatMap((file) => {
     const [header] = JournalFile.read(file).news()
     return header?.kind === 'header' ? [header.identity?.set ?? {}] : []
   })
-  return [...new Map([...ofTables, ...ofJournals].map((set) => [JSON.stringify(set), set])).values()]
+  return [...new Map(settings.map((set) => [JSON.stringify(set), set])).values()]
 }
 
 /**
