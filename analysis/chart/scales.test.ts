@@ -10,6 +10,10 @@ describe('a linear value axis', () => {
     expect(linearRange([-5, -4], true)).toEqual({ low: -5, high: 0 })
   })
 
+  it('takes values that differ only by rounding for one', () => {
+    expect(linearRange([4, 4 + 1e-15], false)).toEqual({ low: 2, high: 6 })
+  })
+
   it('has room for a single value, and a range without any', () => {
     expect(linearRange([0, 0], false)).toEqual({ low: 0, high: 1 })
     expect(linearRange([4, 4], false)).toEqual({ low: 2, high: 6 })

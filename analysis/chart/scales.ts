@@ -8,6 +8,9 @@ export interface AxisRange {
   readonly ticks?: readonly number[]
 }
 
+/** Values with at most this relative difference count as one: ticks have 12 digits, and could not tell them apart. */
+const rounding = 1e-10
+
 /**
  * Range of a linear value axis. It starts at 0, unless that would squeeze the values into less than half of it.
  * @param fromZero Whether it starts at 0 in any case, as bars need.
@@ -19,7 +22,8 @@ export function linearRange(values: readonly number[], fromZero: boolean): AxisR
   const end = high <= 0 && fromZero ? 0 : high
   // One value alone: in the middle, with room on both sides.
   const room = Math.abs(start) / 2
-  if (start === end) return start === 0 ? { low: 0, high: 1 } : { low: start - room, high: start + room }
+  if (end - start <= rounding * Math.abs(start))
+    return start === 0 ? { low: 0, high: 1 } : { low: start - room, high: start + room }
   return { low: start, high: end }
 }
 
