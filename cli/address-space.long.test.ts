@@ -20,6 +20,8 @@ describe.skipIf(process.platform !== 'linux')('under a limit on address space', 
     [2, 'sweep small.yaml --jobs 8'],
     [3, 'sweep small.yaml --jobs 8 --memory 256MiB'],
     [8, 'sweep small.yaml --jobs 64 --time-limit 1min'],
+    [4, 'sweep small.yaml --memory 8GiB'],
+    [8, 'sweep small.yaml --jobs 1 --memory 4GiB'],
     [4, 'rare queueing/mmc --level servers.inside --to 14 --effort 50 --jobs 8'],
   ])('%d GB are enough for %s', (gigabytes, words) => {
     expect(limited(gigabytes, words)).toMatchObject({ status: 0 })
@@ -27,7 +29,6 @@ describe.skipIf(process.platform !== 'linux')('under a limit on address space', 
 
   it.each([
     [2, 'sweep small.yaml --jobs 1 --memory 256MiB'],
-    [4, 'sweep small.yaml --memory 8GiB'],
     [2, 'rare queueing/mmc --level servers.inside --to 14'],
   ])('%d GB are too few for %s, and a message says so', (gigabytes, words) => {
     const { status, stderr } = limited(gigabytes, words)

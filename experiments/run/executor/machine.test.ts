@@ -73,6 +73,7 @@ it.each([
   [Infinity, undefined, { threads: 8, memory: 1536 }],
   [8192, undefined, { threads: 7, memory: 292, codeRangeSizeMb: 64 }],
   [8192, 2048, { threads: 2, memory: 2048, codeRangeSizeMb: 64 }],
+  [6400, 4096, { threads: 1, memory: 3430, codeRangeSizeMb: 64 }],
   [600, undefined, { threads: 0, memory: 360, codeRangeSizeMb: 64 }],
   [-10, undefined, { threads: 0, memory: 64, codeRangeSizeMb: 64 }],
 ])('fits eight threads into %d MiB of address space, with the memory %s', (addressSpace, given, budget) => {

@@ -78,7 +78,7 @@ export interface ThreadBudget {
  * Shares three quarters of the memory, and of the free address space, among threads.
  * @param jobs the number of threads that is wanted
  * @param slack the heap limit of a thread as a multiple of `memory`
- * @param given MiB for a run, if the user has said so
+ * @param given the most MiB for a run, if the user has said so
  */
 export function threadBudget(
   jobs: number,
@@ -88,11 +88,14 @@ export function threadBudget(
 ): ThreadBudget {
   const room = 0.75 * Math.max(0, machine.addressSpace)
   const needed = addressSpaceOfThread + slack * (given ?? memoryOfThread / mebibyte)
-  const threads = Math.min(jobs, Math.floor(room / needed))
+  const fitsOne = room >= addressSpaceOfThread + slack * runMemory.least
+  const threads = Math.min(jobs, Math.max(fitsOne ? 1 : 0, Math.floor(room / needed)))
   // Without workers, the main thread may still do the runs.
   const heap = threads === 0 ? room : room / threads - addressSpaceOfThread
   const share = Math.floor(Math.min((0.75 * machine.memory) / Math.max(1, threads), heap / slack))
-  const memory = given ?? Math.min(runMemory.most, Math.max(runMemory.least, share))
+  const wanted = given ?? Math.min(runMemory.most, Math.max(runMemory.least, share))
+  // A heap that outgrows the address space would abort the process.
+  const memory = Math.min(wanted, Math.max(runMemory.least, Math.floor(heap / slack)))
   return { threads, memory, ...(room < Infinity && { codeRangeSizeMb: smallCodeRange }) }
 }
 
