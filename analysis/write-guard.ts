@@ -104,7 +104,7 @@ export function noteInput(path: string): void {
 /** As `noteInput`, for a file of results: the command may update it, but not by an option that names an output. */
 export function refuseNamedOutput(path: string): void {
   if (outputs.has(realPath(path)) && existsSync(path))
-    throw new AnalysisError(
+    throw new FileClash(
       `${relative('.', path)} is an input, and it is also an output of this command. Choose another name for the output`,
     )
 }
@@ -237,6 +237,18 @@ export function refuseOtherResults(out: string, results: string): void {
   const isAmongCharts = above !== undefined && isDerived(above.name) && holdsResultsOrPaper(above.list.folder)
   if (isAmongCharts || holdsResultsOrPaper(out))
     throw new AnalysisError(`${out} belongs to other results than those in ${results}. Choose another folder.`)
+}
+
+/**
+ * Checks the file into which some results are to be exported.
+ * @throws AnalysisError if it would count as an export of other results
+ */
+export function refuseOtherExport(out: string, results: string): void {
+  const found = inResults(realPath(out))
+  if (found === undefined || !isDerived(found.name)) return
+  const { folder } = found.list
+  if (holdsResultsOrPaper(folder) && folder !== realPath(results))
+    throw new AnalysisError(`${out} belongs to other results than those in ${results}. Choose another name.`)
 }
 
 /**

@@ -209,6 +209,8 @@ figures: [{ id: one, charts: [wait/busy, idle/busy] }, { id: two, charts: [idle/
     ['sweep wait.yaml --out results/thesis', 'holds a paper'],
     ['chart wait.yaml --out results/thesis', 'belongs to other results'],
     ['chart paper.yaml --out results/thesis', 'belongs to other results'],
+    ['report results/thesis --out thesis.yaml --force', 'is an input'],
+    ['report results/thesis --out wait.yaml --force', 'is an input'],
     ['report wait.yaml --out results/thesis/methods.tex --force', 'belongs to the results'],
   ])('refuses meanwhile %s', async (line, message) => {
     writeFileSync('more/thesis.yaml', 'studies: [../wait.yaml]\n')

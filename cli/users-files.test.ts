@@ -276,6 +276,28 @@ describe('a results folder', () => {
     },
   )
 
+  it.each(['report other --out out/report.html', 'export other --long --out out/long.csv'])(
+    'takes no export of other results: %s',
+    async (line) => {
+      await succeed('sweep sizes.yaml --jobs 1 --set web.work=1ms --out other')
+      const before = snapshot('out')
+      expect((await run(`${line} --force`)).err).toContain('belongs to other results')
+      expect(snapshot('out')).toEqual(before)
+      await succeed(line.replace('other', 'out'))
+    },
+  )
+
+  it.each([
+    'report out --out',
+    'export out --long --out',
+    'sql from\truns out --parquet',
+    'compare out out --csv-file',
+    'run sizes.yaml --trace',
+  ])('keeps its study from %s sizes.yaml --force', async (line) => {
+    expect((await run(`${line} sizes.yaml --force`)).err).toMatch(/^error: sizes.yaml is an input/)
+    expect(read('sizes.yaml')).toBe(sizes)
+  })
+
   it('keeps a report that the user has edited, wherever it is', async () => {
     await succeed('report out --out first.html')
     writeFileSync('edited.html', readFileSync('first.html', 'utf8').replace('Estimates', 'My estimates'))

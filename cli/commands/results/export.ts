@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { Option } from 'commander'
 import { outputFile } from '../../options/options.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { refuseOtherExport } from '../../../analysis/write-guard.ts'
 import type { Command } from '../../options/command.ts'
 import { note } from '../../terminal/terminal.ts'
 import { openResults } from './open-results.ts'
@@ -56,6 +57,7 @@ async function exportRuns(given: string, options: ExportOptions): Promise<void> 
   const results = await openResults(given)
   const { folder } = results
   const { study } = results.manifest
+  if (options.out !== undefined) refuseOtherExport(options.out, folder)
   if (options.requests ?? options.observations) {
     await exportRows(results, options)
   } else if (options.parquet === true) {

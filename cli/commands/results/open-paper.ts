@@ -2,8 +2,9 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Paper } from '../../../analysis/paper/paper.ts'
+import { refuseNamedOutput } from '../../../analysis/write-guard.ts'
 import { packageVersion } from '../../../models/framework/package-root.ts'
-import { isPaper, openResults } from './open-results.ts'
+import { isPaper, openResults, refuseStudyAsOutput } from './open-results.ts'
 
 export interface OpenPaper extends Paper {
   /** `given` names a study as a command line would: by its file, or else by its results folder. */
@@ -19,6 +20,8 @@ export async function paperOf(given: string): Promise<OpenPaper | undefined> {
   const version = packageVersion()
   if (statSync(given).isDirectory()) {
     const paper = (await import('../../../analysis/paper/paper.ts')).readPaper(given)
+    if (paper.file !== undefined) refuseNamedOutput(paper.file)
+    for (const study of paper.studies) await refuseStudyAsOutput(study)
     return { ...paper, version, studies: paper.studies.map((study) => ({ ...study, given: study.folder })) }
   }
   const { loadWholeStudy } = await import('../../../experiments/study/files/load-study.ts')

@@ -13,6 +13,7 @@ import { commandLine, settingWords } from '../../../analysis/command-line.ts'
 import type { Results } from '../../../analysis/manifest.ts'
 import { holdsPaper } from '../../../analysis/own-files.ts'
 import { packOf } from '../../../analysis/pack/consent.ts'
+import { FileClash, refuseNamedOutput } from '../../../analysis/write-guard.ts'
 import type { StudyFile } from '../../../experiments/study/files/bundled.ts'
 import { parseQuantity } from '../../../models/framework/values/quantity.ts'
 import { note, warn } from '../../terminal/terminal.ts'
@@ -65,6 +66,7 @@ async function differenceOf(given: string, folder: string): Promise<Difference |
   const { changesSince, studyOfFolder } = await import('../../../experiments/run/store/study-of-folder.ts')
   if (!hasManifest(folder)) return undefined
   const found = await studyOfFolder(given, folder).catch((error: Error) => error)
+  if (found instanceof FileClash) throw found
   if (found instanceof Error) {
     // A file may hold nothing but claims.
     const isStudy =
@@ -118,6 +120,12 @@ export async function studyBehind(
   return findStudy(file).name === manifest.study.name ? file : undefined
 }
 
+/** @throws if an option names the study file of some results as an output */
+export async function refuseStudyAsOutput({ folder, manifest }: Results): Promise<void> {
+  const file = (await import('../study/own-folder.ts')).studyFileOf(folder, manifest)
+  if (file !== undefined) refuseNamedOutput(file)
+}
+
 /** Opens a results folder, that of a study, or tables saved from the explorer. Warns of deleted rows before anything is concluded from the rest. */
 export async function openResults(given: string): Promise<Results> {
   const folder = await resultsFolder(given)
@@ -125,6 +133,7 @@ export async function openResults(given: string): Promise<Results> {
   const { resultsOf } = await import('../../../analysis/manifest.ts')
   const { missingRows } = await import('../../../analysis/missing-rows.ts')
   const results = (await savedTables(folder)) ?? resultsOf(folder)
+  await refuseStudyAsOutput(results)
   for (const missing of missingRows(results, parseQuantity))
     warn(
       `${folder} has only ${missing}. To restore the rest, delete that file and run the study again; finished runs are not repeated.`,

@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { refuseOtherExport } from '../../../analysis/write-guard.ts'
 import { outputFile } from '../../options/options.ts'
 import { parseQuantity } from '../../../models/framework/values/quantity.ts'
 import type { Command } from '../../options/command.ts'
@@ -21,6 +22,7 @@ async function report(folder: string, { out }: { out?: string }): Promise<void> 
   const paper = await paperOf(folder)
   const opened = paper ?? (await openResults(folder))
   if (out === undefined) outputFile(join(opened.folder, 'report.html'))
+  else refuseOtherExport(out, opened.folder)
   const { path, warnings, missing } = await ('manifest' in opened
     ? writeReport(opened, out, parseQuantity)
     : writePaperReport(opened, out, parseQuantity))

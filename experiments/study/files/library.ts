@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
-import { noteInput, refuseNamedOutput } from '../../../analysis/write-guard.ts'
+import { FileClash, noteInput, refuseNamedOutput } from '../../../analysis/write-guard.ts'
 import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
 import { listModels, loadModel, UnknownModelError } from '../../../models/framework/catalogue/registry.ts'
@@ -208,7 +208,7 @@ function readable<T>(what: string, shown: string, read: () => T): T {
   try {
     return read()
   } catch (error) {
-    if (error instanceof MeasurementError) throw error
+    if (error instanceof MeasurementError || error instanceof FileClash) throw error
     throw new StudyError(`The ${what}file "${shown}" cannot be read: ${(error as Error).message}`, shown)
   }
 }
