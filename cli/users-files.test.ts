@@ -311,6 +311,12 @@ describe('a results folder', () => {
     expect(existsSync('copy/manifest.json')).toBe(false)
   })
 
+  it('writes no table if one of other results is in the way', async () => {
+    write('copy/runs.csv', read('out/runs.csv'))
+    expect((await run('sweep sizes.yaml --jobs 1 --set web.work=1ms --out copy')).err).toContain('copy/runs.csv')
+    expect(readdirSync('copy').filter((name) => tableNames.includes(name))).toEqual(['runs.csv'])
+  })
+
   it('knows its files after it was moved, and given Windows line ends', async () => {
     renameSync('out', 'moved')
     for (const name of [listName, 'runs.csv', 'charts/latency.txt'].map((one) => join('moved', one)))

@@ -6,8 +6,8 @@ import { list } from '../../../analysis/words.ts'
 import { outdatedFiles } from '../../../analysis/outdated-files.ts'
 import { hasText } from '../../../analysis/own-files.ts'
 import { deleteFilesOfStudy, papersWith } from '../../../analysis/paper/paper-folder.ts'
-import { checkFolder, tableNames } from '../../../analysis/write-guard.ts'
-import { writeOrDelete, writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { checkFolder } from '../../../analysis/write-guard.ts'
+import { writeOrDelete } from '../../../analysis/atomic-file.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { saveMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
 import { type FormulaRow, formulasText } from '../../../analysis/csv/formulas-text.ts'
@@ -236,31 +236,30 @@ export async function writeResults(
   codeHash: string | undefined,
   { out, command, automatic, signal, paper }: Pick<SweepOptions, 'out' | 'command' | 'automatic' | 'signal' | 'paper'>,
 ): Promise<string[]> {
-  const summaryFile = join(out, 'summary.csv')
-  const isChanged = !hasText(summaryFile, texts.summary)
+  const counts = distributionsOf({ description: study, runs })
+  // The summary is first: new runs beside an old summary, as a crash could leave them, would look like a further change.
+  const tables = Object.entries({
+    'summary.csv': texts.summary,
+    'runs.csv': texts.runs,
+    'estimates.csv': estimatesText(study, summary),
+    'levels.csv': hasLevels(study) ? levelsText(study, summary) : undefined,
+    'theory.csv': theory.length > 0 ? theoryText(study, theory) : undefined,
+    'formulas.csv': formulas.length > 0 ? formulasText(study, formulas) : undefined,
+    'series.csv': series && seriesText(study, series),
+    'distributions.csv': counts.length > 0 ? distributionsText(study, counts) : undefined,
+  })
+  const differing = tables.flatMap(([name, text]) => (text !== undefined && hasText(join(out, name), text) ? [] : name))
+  checkFolder(out, differing)
+  const isChanged = differing.includes('summary.csv')
   const papers = papersWith(out).map((folder) => ({
     folder,
     deleted: isChanged ? deleteFilesOfStudy(folder, out) : [],
   }))
-  writeWholeFile(summaryFile, texts.summary)
   // `pack` has measured how long the earlier runs take.
   if (isChanged) writeOrDelete(join(out, 'cost.json'), undefined)
-  // After the summary: new runs beside an old summary, as a crash could leave them, would look like a further change.
-  writeWholeFile(join(out, 'runs.csv'), texts.runs)
-  writeWholeFile(join(out, 'estimates.csv'), estimatesText(study, summary))
-  writeOrDelete(join(out, 'levels.csv'), hasLevels(study) ? levelsText(study, summary) : undefined)
-  writeOrDelete(join(out, 'theory.csv'), theory.length > 0 ? theoryText(study, theory) : undefined)
-  writeOrDelete(join(out, 'formulas.csv'), formulas.length > 0 ? formulasText(study, formulas) : undefined)
-  writeOrDelete(join(out, 'series.csv'), series && seriesText(study, series))
-  const counts = distributionsOf({ description: study, runs })
-  writeOrDelete(join(out, 'distributions.csv'), counts.length > 0 ? distributionsText(study, counts) : undefined)
+  for (const [name, text] of tables) writeOrDelete(join(out, name), text)
   // `meanwhile best` writes this file after the sweep.
   writeOrDelete(join(out, bestFile), undefined)
-  // No other table may remain for commands to read, but for the two that are written after the sweep.
-  checkFolder(
-    out,
-    tableNames.filter((name) => ![bestFile, 'effects.csv'].includes(name)),
-  )
   writeManifest(
     out,
     buildManifest({
