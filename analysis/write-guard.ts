@@ -208,7 +208,16 @@ export function reserveOutput(path: string): void {
   outputs.add(real)
 }
 
-/** The same for a folder that is to get charts or pages. */
+/** A warning for each named output that will be refused after the work, unless it has the new content already. */
+export function outputWarnings(): string[] {
+  return [...outputs].flatMap((path) => {
+    const reason = obstacle(path, listingOf(path))
+    if (reason === undefined) return []
+    return `${relative('.', path)}, which ${reason}, will be kept: the command fails at its end unless the new content is the same. To replace the file, add --force.`
+  })
+}
+
+/** As `reserveOutput`, for a folder that is to get charts or pages. */
 export function reserveOutputFolder(folder: string): void {
   checkFolder(folder)
   outputFolders.add(realPath(folder))

@@ -9,6 +9,7 @@
  */
 import { type Command as PlainCommand, Help } from 'commander'
 import { askForConsent } from '../analysis/pack/consent.ts'
+import { outputWarnings } from '../analysis/write-guard.ts'
 import type { FileListener } from '../models/framework/parameters/data/input-texts.ts'
 import { Command } from './options/command.ts'
 import { packageVersion } from '../models/framework/package-root.ts'
@@ -107,6 +108,7 @@ export function makeProgram(): Command {
     .version(packageVersion())
     .option('--trust', 'with any command: run the code of a received pack without asking')
     .hook('preAction', setUpConsent)
+    .hook('preAction', () => outputWarnings().forEach(warn))
     .showHelpAfterError('(add --help for usage and examples)')
     .configureHelp({
       styleDescriptionText: (text) => text.replace(' (default: [])', ''),

@@ -419,6 +419,14 @@ it('never writes over an earlier output that the command reads', async () => {
   expect(read('requests.csv')).toBe(log)
 })
 
+it('warns before the work of a file of the user that has the name of an output', async () => {
+  write('shop.yaml', shop)
+  write('shop.csv', 'Mine')
+  const line = 'run shop.yaml --observations shop.csv'
+  expect((await run(line)).err).toMatch(/^warning: shop.csv, which Meanwhile has not written, will be kept/)
+  expect((await run(`${line} --force`)).err).not.toContain('will be kept')
+})
+
 it('removes the temporary file of a process that was killed while it wrote the same output', async () => {
   write('shop.yaml', shop)
   // No process has a number above 2 ** 22 on Linux.
