@@ -158,6 +158,25 @@ figures: [{ id: one, charts: [wait/busy, idle/busy] }, { id: two, charts: [idle/
     await passes('reproduce results/thesis --jobs 1')
   })
 
+  it('keeps its report if --fresh gives the same estimates', async () => {
+    await passes('report thesis.yaml')
+    await passes('sweep wait.yaml --fresh --jobs 1')
+    expect(has('report.html')).toEqual([true])
+  })
+
+  it.each([
+    ['charts/one.tex', 1.6, 'one.tex, which has been edited', [true, true, true]],
+    ['methods.tex', 1.7, 'had parameters.tex of the earlier results', [true, false, true]],
+  ])('writes what it can beside an edited %s, and names the rest', async (name, rate, warning, found) => {
+    const path = join('results/thesis', name)
+    writeFileSync(path, 'Mine')
+    writeFileSync('wait.yaml', wait.replace('arrivalRate: 2', `arrivalRate: ${rate}`))
+    expect((await run('sweep wait.yaml --jobs 1')).err).toContain(warning)
+    expect(has('methods.tex', 'parameters.tex', 'charts/one.svg')).toEqual(found)
+    rmSync(path)
+    await passes('chart thesis.yaml')
+  })
+
   it('follows a study below its own --out', async () => {
     await passes('sweep thesis.yaml --jobs 1 --out own')
     await passes('extend wait.yaml --by 2 --jobs 1 --out own/studies/wait')

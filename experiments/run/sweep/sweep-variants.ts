@@ -8,6 +8,7 @@ import { deleteFolder } from '../../../analysis/atomic-file.ts'
 import { runsText } from '../../../analysis/csv/runs-text.ts'
 import { summaryText } from '../../../analysis/csv/summary-text.ts'
 import { clashesIn, joinedPoint, joinedRows, variantsFolder } from '../../../analysis/variants.ts'
+import { hashOfSummary } from '../../../analysis/write-guard.ts'
 import { formulaRows } from '../../study/design/formulas.ts'
 import { planSettings, pointsOf, specOf } from '../../study/design/plan.ts'
 import type { StudyVariant, VariantStudy } from '../../study/variants/read-variants.ts'
@@ -22,7 +23,7 @@ import { withoutConstantCharts } from './automatic-charts.ts'
 import type { Findings } from './findings.ts'
 import { joinedFindings } from './joined-findings.ts'
 import { saveNetworks } from './save-networks.ts'
-import { type SweepOptions, type SweepResult, writeResults } from './sweep.ts'
+import { type SweepOptions, type SweepResult, type WriteOptions, writeResults } from './sweep.ts'
 import { readManifest } from '../../../analysis/manifest.ts'
 
 type Variants = readonly StudyVariant<AllocatedStudy>[]
@@ -47,6 +48,7 @@ export async function sweepVariants(
 ): Promise<SweepResult> {
   const { out, fresh = false, shard } = options
   checkRoom(study, out)
+  const writeOptions = { ...options, earlierSummary: hashOfSummary(out) }
   const journal = Journal.open(
     out,
     { study: study.name, model: 'variants', set: study.description.set },
@@ -69,7 +71,7 @@ export async function sweepVariants(
         return {
           ...counts,
           reused: Math.max(0, counts.total - made),
-          ...(await writeJoined(variants, withoutConstantCharts(findings, options.automatic), options)),
+          ...(await writeJoined(variants, withoutConstantCharts(findings, options.automatic), writeOptions)),
           isStopped: options.signal?.aborted,
         }
     }
@@ -118,7 +120,7 @@ function countsOf({ description, variants }: VariantStudy, each: readonly SweepR
 async function writeJoined(
   variants: Variants,
   findings: Findings,
-  options: VariantOptions,
+  options: WriteOptions,
 ): Promise<Partial<SweepResult>> {
   const { description, runs, summary } = findings
   const { out } = options

@@ -4,9 +4,9 @@ import { setImmediate } from 'node:timers/promises'
 import { isOfPolicy } from '../../../models/framework/model/policy/policy.ts'
 import { list } from '../../../analysis/words.ts'
 import { outdatedFiles } from '../../../analysis/outdated-files.ts'
-import { hasText } from '../../../analysis/own-files.ts'
+import { hashOfText, hasText } from '../../../analysis/own-files.ts'
 import { deleteFilesOfStudy, papersWith } from '../../../analysis/paper/paper-folder.ts'
-import { checkFolder } from '../../../analysis/write-guard.ts'
+import { checkFolder, hashOfSummary } from '../../../analysis/write-guard.ts'
 import { writeOrDelete } from '../../../analysis/atomic-file.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { saveMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
@@ -135,6 +135,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   const identity = { study: study.name, model: description.model, set: description.set, real: description.real }
   // Merging accepts runs from any code.
   const code = merging ? undefined : runCode(planSettings(study))
+  const earlierSummary = hashOfSummary(out)
   const journal = Journal.open(out, identity, { fresh, shard, reuse, ids: idRuleOf(study), code })
   // Real runs are paced by this thread, which therefore must not block.
   const computesAhead = description.charts.length > 0 && shard === undefined && !description.real
@@ -173,7 +174,9 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
       ...[unseededIn, codeWarnings, lateWarnings, partWarnings].flatMap((warningsOf) => [...warningsOf(findings.runs)]),
       ...riskWarnings(findings),
       ...lawWarning(findings),
-      ...(await writeResults(findings, texts, formulas, codeHash, options).catch(afterFailures(runs.failures))),
+      ...(await writeResults(findings, texts, formulas, codeHash, { ...options, earlierSummary }).catch(
+        afterFailures(runs.failures),
+      )),
     ]
     const advice = lengthAdvice(settled, summary, findings.runs, !study.rules.grows)
     const hint = advice ?? controlHint(study, findings)
@@ -225,6 +228,11 @@ function commonCodeHash(journal: Journal, records: readonly RunRecord[], out: st
   )
 }
 
+export interface WriteOptions extends Pick<SweepOptions, 'out' | 'command' | 'automatic' | 'signal' | 'paper'> {
+  /** The `hashOfSummary` of the folder before the sweep, since `fresh` deletes that file. */
+  readonly earlierSummary: string
+}
+
 /**
  * Writes the tables, the manifest and the charts, and updates the papers that have the study.
  * @returns what the user should know of these files
@@ -234,7 +242,7 @@ export async function writeResults(
   texts: { readonly runs: string; readonly summary: string },
   formulas: readonly FormulaRow[],
   codeHash: string | undefined,
-  { out, command, automatic, signal, paper }: Pick<SweepOptions, 'out' | 'command' | 'automatic' | 'signal' | 'paper'>,
+  { out, command, automatic, signal, paper, earlierSummary }: WriteOptions,
 ): Promise<string[]> {
   const counts = distributionsOf({ description: study, runs })
   // The summary is first: new runs beside an old summary, as a crash could leave them, would look like a further change.
@@ -250,7 +258,7 @@ export async function writeResults(
   })
   const differing = tables.flatMap(([name, text]) => (text !== undefined && hasText(join(out, name), text) ? [] : name))
   checkFolder(out, differing)
-  const isChanged = differing.includes('summary.csv')
+  const isChanged = hashOfText(texts.summary) !== earlierSummary
   const papers = papersWith(out).map((folder) => ({
     folder,
     deleted: isChanged ? deleteFilesOfStudy(folder, out) : [],
