@@ -45,6 +45,7 @@ it.each([
   "import fs from 'fs/promises'; await fs.open(data, 'a+')",
   "const fs = await import('node:fs'); fs.readFileSync(data)",
   "import { createRequire } from 'node:module'; createRequire(data)('node:fs').readFileSync(data)",
+  "import { createRequire } from 'node:module'; createRequire(data)('./k.txt')",
   "import { load } from 'reader'; load(data)",
 ])('refuses a model that reads a file, and says to import it: %s', async (top) => {
   await expect(sweep({ model: moduleWith(model(top, '1')).file })).rejects.toThrow('Import the file instead')
@@ -81,6 +82,12 @@ it('lets a model write logs, and import a function that it does not call', async
   const { file, folder } = moduleWith(model(top, 'log()'))
   await sweep({ model: file })
   expect(readFileSync(join(folder, 'logs', 'log'), 'utf8')).toBe('xx')
+})
+
+it('lets a model require a module of Node', async () => {
+  const top = "import { createRequire } from 'node:module'; const { format } = createRequire(data)('node:util')"
+  const { runs } = await sweep({ model: moduleWith(model(top, "format('%d', 7)")).file })
+  expect(runs[0]!.responses['value']).toBe(7)
 })
 
 it('lets a program write through a file handle', async () => {

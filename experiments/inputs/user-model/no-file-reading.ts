@@ -19,7 +19,7 @@ const reading: Readonly<Record<string, readonly string[]>> = {
     'openAsBlob',
   ],
   'fs/promises': inBoth,
-  module: ['createRequire'],
+  module: [],
 }
 
 /** Further exports that differ from Node's, as source text. A file handle has methods that read, so it is only for writing. */
@@ -31,6 +31,27 @@ const adapted: Readonly<Record<string, Readonly<Record<string, string>>>> = {
       return writes ? real.open(path, flags, mode) : refuse(open, 'open', path)
     }`,
   },
+  module: {
+    createRequire: `(from) => {
+      const realRequire = real.createRequire(from)
+      const standIns = { fs: fsStandIn, 'fs/promises': promisesStandIn, module: moduleStandIn }
+      function load(name) {
+        if (!real.isBuiltin(name)) refuse(load, 'require', name)
+        return standIns[name.replace('node:', '')] ?? realRequire(name)
+      }
+      return Object.assign(load, realRequire)
+    }`,
+  },
+}
+
+/** The stand-ins that the adapted exports use. */
+const imports: Readonly<Record<string, readonly string[]>> = {
+  fs: ["import promisesStandIn from 'fs/promises'"],
+  module: [
+    "import fsStandIn from 'fs'",
+    "import promisesStandIn from 'fs/promises'",
+    "import moduleStandIn from 'module'",
+  ],
 }
 
 const advice =
@@ -43,7 +64,7 @@ function standIn(module: string): string {
   return [
     `import real from 'node:${module}'`,
     `export * from 'node:${module}'`,
-    module === 'fs' ? "import promisesStandIn from 'fs/promises'" : '',
+    ...(imports[module] ?? []),
     'function refuse(called, name, path) {',
     `  const error = new TypeError(name + '(' + String(path) + '): ' + ${JSON.stringify(advice)})`,
     `  error.code = '${fileReadError}'`,
