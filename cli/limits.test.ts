@@ -79,6 +79,12 @@ it.each(['servers.inside', 'queue.length', 'servers.waiting + servers.busy'])(
   },
 )
 
+it('takes a huge target of a level that scales a count', async () => {
+  const words = 'rare queueing/mmc --level servers.waiting*1e7 --to 2e7 --effort 20 --replications 3 --jobs 1'
+  const { code, err } = await runHere(...words.split(' '), '--out', join(folder, 'scaled'))
+  expect(code === 1 ? err : '').toBe('')
+})
+
 it('lets the clients of a system have more classes than a metric has levels', () => {
   const mix = Array.from({ length: 250 }, (_, i) => `c${i} 0.4%`).join(', ')
   expect(openClients.parameters.class.parse(mix)).toBe(mix)

@@ -11,6 +11,8 @@ export interface Formula {
   readonly quantities: readonly Quantity[]
   /** Present if the expression is nothing but this name. */
   readonly only?: Quantity
+  /** Whether it is one quantity or a plain sum of quantities, and so has their unit. */
+  readonly isSum: boolean
   /**
    * @param reader how each quantity is read, if not as it is
    * @returns what computes it in this simulation; a condition is 1 or 0
@@ -63,6 +65,7 @@ function formulaOf(given: string, yields: Kind, { quantities, values }: Vocabula
   // Shows mistakes such as a parameter that is no number before anything runs.
   compiled(() => () => 1)(values)
   const only = meant.get(tree)
+  const isSum = (part: Tree): boolean => meant.has(part) || (part.token.text === '+' && part.operands.every(isSum))
   return {
     text: [...meant]
       .reduceRight(
@@ -73,6 +76,7 @@ function formulaOf(given: string, yields: Kind, { quantities, values }: Vocabula
       .trim(),
     quantities: [...new Set(meant.values())],
     ...(only && { only }),
+    isSum: isSum(tree),
     bind(built, reader = (quantity) => quantity.bind(built)) {
       if (only !== undefined) return reader(only)
       const run = compiled(reader)

@@ -50,7 +50,7 @@ export function parseQuestion(vocabulary: Vocabulary, words: GivenQuestion): Par
   const isCount = level.quantities.every(
     ({ unit, isPopulation }) => isPopulation === true || unit === 'jobs' || unit === 'copies',
   )
-  if (isCount && Math.abs(read.target) > mostJobs)
+  if (level.isSum && isCount && Math.abs(read.target) > mostJobs)
     throw new Error(`--to ${words.to}: expected at most ${mostJobs}, since the level counts jobs, servers or copies.`)
   if (read.within === 0) throw new Error(`--period ${words.within}: expected a duration above 0.`)
   if (read.from === read.target) throw new Error(`--from and --to are both ${read.target}: expected different values.`)
