@@ -274,7 +274,7 @@ export function checkFolder(folder: string, names: readonly string[] = []): void
  * Of the files that a command may write, those that `checkFolder` can judge before any run. Any other file may be from
  * a clone that lacks the list, and have the new content already.
  */
-export function knownFiles(folder: string, names: readonly string[]): string[] {
+export function listedOrInputFiles(folder: string, names: readonly string[]): string[] {
   const own = listOf(folder)
   return names.filter((name) => own.hashesOf(name).length > 0 || isInput(join(folder, name)))
 }
@@ -296,7 +296,7 @@ function refuseClashes(folder: string, names: readonly string[]): void {
   const remedy = paths.every(isNamedOutput) ? 'choose another folder, or add --force' : 'or choose another folder'
   throw new FileClash(
     `This would replace ${list(shown)}, which ${paths.length === 1 ? reason : reason.replace(/^has/, 'have')}. ` +
-      `Move ${them} away, ${remedy}.`,
+      `Move ${them} away, ${remedy}.${isForced ? ' --force replaces no input and no file of results.' : ''}`,
   )
 }
 
@@ -310,7 +310,7 @@ export function checkResults(folder: string, names: readonly string[] = []): voi
     !existsSync(join(folder, 'manifest.json')) && tableNames.includes(name) && hasSignature(name, join(folder, name))
   refuseClashes(folder, [
     ...reservedNames.filter((name) => !mayBeEqual(name)),
-    ...knownFiles(folder, tableNames),
+    ...listedOrInputFiles(folder, tableNames),
     ...names,
   ])
 }

@@ -259,6 +259,7 @@ describe('a results folder', () => {
     for (const folder of ['out', 'figures']) write(`${folder}/charts/latency.svg`, 'Mine')
     for (const line of ['chart out --out out', 'report out --out out/charts/latency.svg'])
       expect((await run(`${line} --force`)).code).toBe(1)
+    expect((await run('chart out --force')).err).toContain('--force replaces no input and no file of results')
     expect(read('out/charts/latency.svg')).toBe('Mine')
     expect((await run('chart out --format svg --out figures')).err).toContain('or add --force')
     await succeed('chart out --format svg --out figures --force')

@@ -9,7 +9,7 @@ import { AnalysisError } from '../errors.ts'
 import { pathsOfChart } from '../manifest.ts'
 import { holdsPaper, holdsResults, namesIn } from '../own-files.ts'
 import { paperFile, paperTexts } from '../pack/layout.ts'
-import { checkFolder, exportNames, knownFiles, realPath } from '../write-guard.ts'
+import { checkFolder, exportNames, listedOrInputFiles, realPath } from '../write-guard.ts'
 
 export const paperSchema = 'meanwhile/paper@1'
 
@@ -63,7 +63,7 @@ export function checkPaperFolder(paper: PaperInFolder, mayReplaceOtherPaper: boo
   const { folder, figures } = paper
   if (!mayReplaceOtherPaper || !holdsPaper(folder)) refuseOtherPaper(paper)
   const names = [...Object.values(paperTexts), ...figures.flatMap(({ id }) => pathsOfChart(id))]
-  checkFolder(folder, [paperFile, ...knownFiles(folder, names)])
+  checkFolder(folder, [paperFile, ...listedOrInputFiles(folder, names)])
 }
 
 /** Whether a file is of one of some figures, in any theme or size. */

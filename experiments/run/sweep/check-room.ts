@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { networksFile } from '../../../analysis/chart/map/networks.ts'
 import { measuredFile } from '../../../analysis/csv/measured.ts'
 import { pathsOfChart, previousFolder } from '../../../analysis/manifest.ts'
-import { checkResults, knownFiles, tableNames } from '../../../analysis/write-guard.ts'
+import { checkResults, listedOrInputFiles, tableNames } from '../../../analysis/write-guard.ts'
 import type { Study } from '../../study/study.ts'
 import type { VariantStudy } from '../../study/variants/read-variants.ts'
 
@@ -14,7 +14,7 @@ export function checkRoom(study: Study | VariantStudy, out: string): void {
   const { charts, figures = [] } = study.description
   const drawn = [...charts, ...figures].flatMap(({ id }) => pathsOfChart(id))
   checkResults(out, [
-    ...knownFiles(out, drawn),
+    ...listedOrInputFiles(out, drawn),
     ...tableNames.map((name) => `${previousFolder}/${name}`),
     ...(charts.some(({ kind }) => kind === 'map') ? [networksFile] : []),
     ...('variants' in study || study.content.measured === undefined ? [] : [measuredFile]),
