@@ -217,6 +217,7 @@ figures: [{ id: one, charts: [wait/busy, idle/busy] }, { id: two, charts: [idle/
     expect((await run('sweep wait.yaml --jobs 1')).err).toContain('one.svg, which Meanwhile has not written')
     expect(read(paths[1]!)).toBe('Mine')
     paths.forEach((path, i) => writeFileSync(path, before[i]!))
+    await passes('sweep thesis.yaml --jobs 1')
   })
 
   it.each([

@@ -295,6 +295,9 @@ describe('a results folder', () => {
     'compare out out --csv-file',
     'run sizes.yaml --trace',
   ])('keeps its study from %s sizes.yaml --force', async (line) => {
+    // The manifest takes its command from the process.
+    const argv = vi.spyOn(process, 'argv', 'get').mockReturnValue(['node', 'meanwhile', ...sweep.split(' ')])
+    await succeed(sweep).finally(() => argv.mockRestore())
     expect((await run(`${line} sizes.yaml --force`)).err).toMatch(/^error: sizes.yaml is an input/)
     expect(read('sizes.yaml')).toBe(sizes)
   })

@@ -19,6 +19,7 @@ import { withSavedSketches } from '../../../experiments/run/store/saved-runs.ts'
 import { right, table } from '../../terminal/table.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 import { findSides, type FoundSide, type SidesOptions } from './compare-sides.ts'
+import { refuseStudyAsOutput } from './open-results.ts'
 import { repeatWarnings } from './program-warnings.ts'
 import { withRatioTerms } from '../../../experiments/study/metrics/derived-metrics.ts'
 import { percent } from '../../../models/framework/values/numbers.ts'
@@ -47,6 +48,7 @@ export async function compareAndReport(
   const { within: margins, ignore, metric: metrics, smallest, largest } = options
   const oneSided = options.oneSided === true ? { smallest, largest } : undefined
   const [sideA, sideB] = await findSides(a, b, options)
+  for (const { results } of [sideA, sideB]) await refuseStudyAsOutput(resultsOf(results))
   const load = ({ results, name }: FoundSide): Side => {
     const saved = loadSide(results, name)
     const { folder } = resultsOf(results)
