@@ -259,6 +259,7 @@ describe('a results folder', () => {
     for (const folder of ['out', 'figures']) write(`${folder}/charts/latency.svg`, 'Mine')
     for (const line of ['chart out --out out', 'report out --out out/charts/latency.svg'])
       expect((await run(`${line} --force`)).code).toBe(1)
+    expect((await run('chart out --force')).err).toContain('--force replaces no input and no file of results')
     expect(read('out/charts/latency.svg')).toBe('Mine')
     expect((await run('chart out --format svg --out figures')).err).toContain('or add --force')
     await succeed('chart out --format svg --out figures --force')
@@ -276,6 +277,31 @@ describe('a results folder', () => {
     },
   )
 
+  it.each(['report other --out out/report.html', 'export other --long --out out/long.csv'])(
+    'takes no export of other results: %s',
+    async (line) => {
+      await succeed('sweep sizes.yaml --jobs 1 --set web.work=1ms --out other')
+      const before = snapshot('out')
+      expect((await run(`${line} --force`)).err).toContain('belongs to other results')
+      expect(snapshot('out')).toEqual(before)
+      await succeed(line.replace('other', 'out'))
+    },
+  )
+
+  it.each([
+    'report out --out',
+    'export out --long --out',
+    'sql from\truns out --parquet',
+    'compare out out --csv-file',
+    'run sizes.yaml --trace',
+  ])('keeps its study from %s sizes.yaml --force', async (line) => {
+    // The manifest takes its command from the process.
+    const argv = vi.spyOn(process, 'argv', 'get').mockReturnValue(['node', 'meanwhile', ...sweep.split(' ')])
+    await succeed(sweep).finally(() => argv.mockRestore())
+    expect((await run(`${line} sizes.yaml --force`)).err).toMatch(/^error: sizes.yaml is an input/)
+    expect(read('sizes.yaml')).toBe(sizes)
+  })
+
   it('keeps a report that the user has edited, wherever it is', async () => {
     await succeed('report out --out first.html')
     writeFileSync('edited.html', readFileSync('first.html', 'utf8').replace('Estimates', 'My estimates'))
@@ -287,6 +313,12 @@ describe('a results folder', () => {
     cpSync('out/summary.csv', 'copy/series.csv')
     expect((await run('sweep sizes.yaml --jobs 1 --out copy')).err).toContain('copy/series.csv')
     expect(existsSync('copy/manifest.json')).toBe(false)
+  })
+
+  it('writes no table if one of other results is in the way', async () => {
+    write('copy/runs.csv', read('out/runs.csv'))
+    expect((await run('sweep sizes.yaml --jobs 1 --set web.work=1ms --out copy')).err).toContain('copy/runs.csv')
+    expect(readdirSync('copy').filter((name) => tableNames.includes(name))).toEqual(['runs.csv'])
   })
 
   it('knows its files after it was moved, and given Windows line ends', async () => {
@@ -359,6 +391,14 @@ describe('a results folder', () => {
     expect(await succeed(`${sweep} --fresh`)).toContain('3 replications = 9 runs\n')
   })
 
+  it('merges the replications that its shards have asked for, though its tables had more', async () => {
+    await succeed(`${sweep} --replications 8`)
+    write('sizes.yaml', sizes.replace('8s', '6s'))
+    for (const shard of ['1/2', '2/2']) await succeed(`${sweep} --replications 4 --shard ${shard}`)
+    expect((await run('merge sizes.yaml --out out')).code).toBe(0)
+    expect(read('out/runs.csv').trim().split('\n')).toHaveLength(1 + 2 * 4)
+  })
+
   it('keeps its runs when an option asks for more replications', async () => {
     expect(await succeed(`${sweep} --replications 5`)).toContain('10 runs (6 were there already)')
     expect(await succeed('extend sizes.yaml --by 1 --jobs 1 --out out')).toContain('12 runs (10 were there already)')
@@ -381,6 +421,14 @@ it('never writes over an earlier output that the command reads', async () => {
   write('replay.yaml', shop.replace('exponential(10ms)', 'empirical(requests.csv start)'))
   expect((await run('run replay.yaml --requests ./requests.csv')).err).toContain('it is also an output of this command')
   expect(read('requests.csv')).toBe(log)
+})
+
+it('warns before the work of a file of the user that has the name of an output', async () => {
+  write('shop.yaml', shop)
+  write('shop.csv', 'Mine')
+  const line = 'run shop.yaml --observations shop.csv'
+  expect((await run(line)).err).toMatch(/^warning: shop.csv, which Meanwhile has not written, will be kept/)
+  expect((await run(`${line} --force`)).err).not.toContain('will be kept')
 })
 
 it('removes the temporary file of a process that was killed while it wrote the same output', async () => {

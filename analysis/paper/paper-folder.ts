@@ -9,7 +9,7 @@ import { AnalysisError } from '../errors.ts'
 import { pathsOfChart } from '../manifest.ts'
 import { holdsPaper, holdsResults, namesIn } from '../own-files.ts'
 import { paperFile, paperTexts } from '../pack/layout.ts'
-import { checkFolder, exportNames, knownFiles, realPath } from '../write-guard.ts'
+import { checkFolder, exportNames, listedOrInputFiles, realPath } from '../write-guard.ts'
 
 export const paperSchema = 'meanwhile/paper@1'
 
@@ -56,14 +56,14 @@ export function refuseOtherPaper({ name, file, folder }: PaperInFolder): void {
 
 /**
  * Checks the folder of a paper before any run.
- * @param isAnyReplaced whether the user has agreed to lose another paper that the folder holds
+ * @param mayReplaceOtherPaper whether the user has agreed to lose another paper that the folder holds
  * @throws AnalysisError if the files of the paper cannot be written into it
  */
-export function checkPaperFolder(paper: PaperInFolder, isAnyReplaced: boolean): void {
+export function checkPaperFolder(paper: PaperInFolder, mayReplaceOtherPaper: boolean): void {
   const { folder, figures } = paper
-  if (!isAnyReplaced || !holdsPaper(folder)) refuseOtherPaper(paper)
+  if (!mayReplaceOtherPaper || !holdsPaper(folder)) refuseOtherPaper(paper)
   const names = [...Object.values(paperTexts), ...figures.flatMap(({ id }) => pathsOfChart(id))]
-  checkFolder(folder, [paperFile, ...knownFiles(folder, names)])
+  checkFolder(folder, [paperFile, ...listedOrInputFiles(folder, names)])
 }
 
 /** Whether a file is of one of some figures, in any theme or size. */
@@ -73,10 +73,10 @@ const isOfFigures = (name: string, figures: readonly FigureSpec[]): boolean =>
 /** Deletes the figures that a paper no longer has, or now has with other panels. */
 export function deleteDroppedFigures({ folder, figures }: PaperInFolder): void {
   const earlier = storedPaper(folder)?.figures ?? []
-  const kept = figures.filter(({ id, charts }) =>
-    earlier.every((one) => one.id !== id || isDeepStrictEqual(one.charts, charts)),
+  const dropped = earlier.filter(
+    ({ id, charts }) => !figures.some((one) => one.id === id && isDeepStrictEqual(one.charts, charts)),
   )
-  deleteResults(folder, (name) => name.startsWith('charts/') && !isOfFigures(name, kept))
+  deleteResults(folder, (name) => isOfFigures(name, dropped))
 }
 
 /**
