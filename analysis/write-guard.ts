@@ -104,7 +104,7 @@ export function noteInput(path: string): void {
 /** As `noteInput`, for a file of results: the command may update it, but not by an option that names an output. */
 export function refuseNamedOutput(path: string): void {
   if (outputs.has(realPath(path)) && existsSync(path))
-    throw new AnalysisError(
+    throw new FileClash(
       `${relative('.', path)} is an input, and it is also an output of this command. Choose another name for the output`,
     )
 }
@@ -208,7 +208,16 @@ export function reserveOutput(path: string): void {
   outputs.add(real)
 }
 
-/** The same for a folder that is to get charts or pages. */
+/** A warning for each named output that will be refused after the work, unless it has the new content already. */
+export function outputWarnings(): string[] {
+  return [...outputs].flatMap((path) => {
+    const reason = obstacle(path, listingOf(path))
+    if (reason === undefined) return []
+    return `${relative('.', path)}, which ${reason}, will be kept: the command fails at its end unless the new content is the same. To replace the file, add --force.`
+  })
+}
+
+/** As `reserveOutput`, for a folder that is to get charts or pages. */
 export function reserveOutputFolder(folder: string): void {
   checkFolder(folder)
   outputFolders.add(realPath(folder))
@@ -240,6 +249,18 @@ export function refuseOtherResults(out: string, results: string): void {
 }
 
 /**
+ * Checks the file into which some results are to be exported.
+ * @throws AnalysisError if it would count as an export of other results
+ */
+export function refuseOtherExport(out: string, results: string): void {
+  const found = inResults(realPath(out))
+  if (found === undefined || !isDerived(found.name)) return
+  const { folder } = found.list
+  if (holdsResultsOrPaper(folder) && folder !== realPath(results))
+    throw new AnalysisError(`${out} belongs to other results than those in ${results}. Choose another name.`)
+}
+
+/**
  * Checks a folder that is to get results, before any run.
  * @param names the files that may be written, as paths from the folder
  * @throws AnalysisError if it cannot be written, or has files of these names that must not be replaced
@@ -253,7 +274,7 @@ export function checkFolder(folder: string, names: readonly string[] = []): void
  * Of the files that a command may write, those that `checkFolder` can judge before any run. Any other file may be from
  * a clone that lacks the list, and have the new content already.
  */
-export function knownFiles(folder: string, names: readonly string[]): string[] {
+export function listedOrInputFiles(folder: string, names: readonly string[]): string[] {
   const own = listOf(folder)
   return names.filter((name) => own.hashesOf(name).length > 0 || isInput(join(folder, name)))
 }
@@ -275,7 +296,7 @@ function refuseClashes(folder: string, names: readonly string[]): void {
   const remedy = paths.every(isNamedOutput) ? 'choose another folder, or add --force' : 'or choose another folder'
   throw new FileClash(
     `This would replace ${list(shown)}, which ${paths.length === 1 ? reason : reason.replace(/^has/, 'have')}. ` +
-      `Move ${them} away, ${remedy}.`,
+      `Move ${them} away, ${remedy}.${isForced ? ' --force replaces no input and no file of results.' : ''}`,
   )
 }
 
@@ -289,7 +310,7 @@ export function checkResults(folder: string, names: readonly string[] = []): voi
     !existsSync(join(folder, 'manifest.json')) && tableNames.includes(name) && hasSignature(name, join(folder, name))
   refuseClashes(folder, [
     ...reservedNames.filter((name) => !mayBeEqual(name)),
-    ...knownFiles(folder, tableNames),
+    ...listedOrInputFiles(folder, tableNames),
     ...names,
   ])
 }

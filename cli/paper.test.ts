@@ -158,10 +158,38 @@ figures: [{ id: one, charts: [wait/busy, idle/busy] }, { id: two, charts: [idle/
     await passes('reproduce results/thesis --jobs 1')
   })
 
+  it('keeps its report if --fresh gives the same estimates', async () => {
+    await passes('report thesis.yaml')
+    await passes('sweep wait.yaml --fresh --jobs 1')
+    expect(has('report.html')).toEqual([true])
+  })
+
+  it.each([
+    ['charts/one.tex', 1.6, 'one.tex, which has been edited', [true, true, true]],
+    ['methods.tex', 1.7, 'had parameters.tex of the earlier results', [true, false, true]],
+  ])('writes what it can beside an edited %s, and names the rest', async (name, rate, warning, found) => {
+    const path = join('results/thesis', name)
+    writeFileSync(path, 'Mine')
+    writeFileSync('wait.yaml', wait.replace('arrivalRate: 2', `arrivalRate: ${rate}`))
+    expect((await run('sweep wait.yaml --jobs 1')).err).toContain(warning)
+    expect(has('methods.tex', 'parameters.tex', 'charts/one.svg')).toEqual(found)
+    rmSync(path)
+    await passes('chart thesis.yaml')
+  })
+
   it('follows a study below its own --out', async () => {
     await passes('sweep thesis.yaml --jobs 1 --out own')
     await passes('extend wait.yaml --by 2 --jobs 1 --out own/studies/wait')
     await passes('reproduce own --jobs 1')
+  })
+
+  it.each([
+    ['beside', ''],
+    ['fresh', ' --fresh'],
+  ])('keeps a chart that was in the folder %s before the paper', async (out, option) => {
+    await passes(`chart wait.yaml busy --format svg --out ${out}`)
+    await passes(`sweep thesis.yaml --jobs 1 --out ${out}${option}`)
+    expect(['busy', 'one'].map((id) => existsSync(`${out}/charts/${id}.svg`))).toEqual([true, true])
   })
 
   it('loses a renamed figure in every look, but no file of the user', async () => {
@@ -181,6 +209,17 @@ figures: [{ id: one, charts: [wait/busy, idle/busy] }, { id: two, charts: [idle/
     await passes('sweep thesis.yaml --jobs 1')
   })
 
+  it('keeps an edited figure without its list', async () => {
+    const paths = ['results/thesis/.meanwhile-files', 'results/thesis/charts/one.svg']
+    const before = paths.map(read)
+    rmSync(paths[0]!)
+    writeFileSync(paths[1]!, 'Mine')
+    expect((await run('sweep wait.yaml --jobs 1')).err).toContain('one.svg, which Meanwhile has not written')
+    expect(read(paths[1]!)).toBe('Mine')
+    paths.forEach((path, i) => writeFileSync(path, before[i]!))
+    await passes('sweep thesis.yaml --jobs 1')
+  })
+
   it.each([
     ['sweep more/thesis.yaml', 'another paper with the same name'],
     ['sweep more/thesis.yaml --fresh', 'another paper with the same name'],
@@ -190,6 +229,8 @@ figures: [{ id: one, charts: [wait/busy, idle/busy] }, { id: two, charts: [idle/
     ['sweep wait.yaml --out results/thesis', 'holds a paper'],
     ['chart wait.yaml --out results/thesis', 'belongs to other results'],
     ['chart paper.yaml --out results/thesis', 'belongs to other results'],
+    ['report results/thesis --out thesis.yaml --force', 'is an input'],
+    ['report results/thesis --out wait.yaml --force', 'is an input'],
     ['report wait.yaml --out results/thesis/methods.tex --force', 'belongs to the results'],
   ])('refuses meanwhile %s', async (line, message) => {
     writeFileSync('more/thesis.yaml', 'studies: [../wait.yaml]\n')

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
-import { noteInput, refuseNamedOutput } from '../../../analysis/write-guard.ts'
+import { FileClash, noteInput, refuseNamedOutput } from '../../../analysis/write-guard.ts'
 import { listModels, loadModel, UnknownModelError } from '../../../models/framework/catalogue/registry.ts'
 import { onlyData, textProblem } from '../../inputs/measurements/files/data-texts.ts'
 import { distinctTexts, type FileText, fileTexts } from '../../inputs/measurements/files/log-texts.ts'
@@ -159,7 +159,7 @@ function readable<T>(what: string, shown: string, read: () => T): T {
   try {
     return read()
   } catch (error) {
-    if (error instanceof MeasurementError) throw error
+    if (error instanceof MeasurementError || error instanceof FileClash) throw error
     throw new StudyError(`The ${what}file "${shown}" cannot be read: ${(error as Error).message}`, shown)
   }
 }
