@@ -226,7 +226,7 @@ export const proposals: readonly Proposal[] = [
   },
   {
     of: ['cli/commands/evidence/pack-report.ts', 'chart'],
-    script: `${draw}; meanwhile chart 'my out' --theme print; touch -t 200001010000 'my out'/charts/print/*; ${pack}`,
+    script: `${draw}; meanwhile chart 'my out' --theme print; ${draw} --replications 5; ${pack}`,
     message: /Draw them again with: (.*)/,
   },
   {
@@ -239,7 +239,7 @@ export const proposals: readonly Proposal[] = [
     of: ['experiments/checks/reproduce/packed-inputs.ts', 'sweep'],
     // Results of release 1 have the value itself.
     script: `sed -i 's/web.js/web.js, env: { A: 1 }/' 'my code.yaml'; meanwhile sweep 'my code.yaml' --out 'my out'
-      sed -i 's/"[$]A@[0-9a-f]*"/1/' 'my out'/manifest.json 'my out'/inputs/*.mjs@*; rm 'my out/.meanwhile-files'; ${pack}`,
+      sed -i 's/[$]A@[0-9a-f]*/1/g' 'my out'/manifest.json 'my out'/inputs/*.mjs@*; ${pack}`,
     message: /First sweep it again: (.*)/,
   },
   {
