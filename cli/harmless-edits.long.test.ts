@@ -17,7 +17,7 @@ const built = async <T>(path: string): Promise<T> =>
   (await import(/* @vite-ignore */ pathToFileURL(join(buildRoot, 'experiments', path)).href)) as T
 const { sweep } = await built<typeof import('../experiments/api/index.ts')>('api/index.js')
 const { experiment } = await built<typeof import('../experiments/api/experiment.ts')>('api/experiment.js')
-const { loadStudy } =
+const { loadWholeStudy } =
   await built<typeof import('../experiments/study/files/load-study.ts')>('study/files/load-study.js')
 const { serialExecutor } = await built<typeof import('../experiments/run/executor/serial.ts')>('run/executor/serial.js')
 
@@ -217,7 +217,7 @@ async function outcomeOf(study: string, programs: Files) {
   mkdirSync(dirname(file))
   writeFileSync(file, study)
   for (const [name, text] of Object.entries(programs)) writeFileSync(join(dirname(file), name), text)
-  const both = [await sweep(file), await experiment(await loadStudy(file), serialExecutor(), {})]
+  const both = [await sweep(file), await experiment(await loadWholeStudy(file), () => serialExecutor(), {})]
   return both.map(({ runs, summary }) => ({
     flags: [...new Set(summary.flatMap(({ flags }) => flags))].toSorted(),
     // Which of the runs find a mistake may differ.

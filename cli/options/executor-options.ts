@@ -3,8 +3,7 @@ import { InvalidArgumentError, Option } from 'commander'
 import type { RunLimits } from '../../analysis/record.ts'
 import { type Executor, limitsOf } from '../../experiments/run/executor/executor.ts'
 import type { Shard } from '../../experiments/run/store/shard.ts'
-import type { Study } from '../../experiments/study/study.ts'
-import type { VariantStudy } from '../../experiments/study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../experiments/study/resolved.ts'
 import { parseQuantity } from '../../models/framework/values/quantity.ts'
 import type { Command } from './command.ts'
 import { runCount, type ThreadOptions } from './options.ts'
@@ -81,7 +80,7 @@ export function wallTime(expected: string, most = Infinity): (text: string) => n
  */
 export async function withIncluded<Choice extends ExecutorChoice>(
   choice: Choice,
-  studies: readonly (Study | VariantStudy)[],
+  studies: readonly ResolvedStudy[],
 ): Promise<Choice> {
   if (choice.executor !== 'bullmq' || choice.included !== undefined) return choice
   const { sharedWithWorkers } = await import('./include.ts')

@@ -11,8 +11,7 @@ import {
   refuseHeld,
   repeatedIn,
 } from '../../experiments/run/store/sharing.ts'
-import type { Study } from '../../experiments/study/study.ts'
-import { studiesIn, type VariantStudy } from '../../experiments/study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../experiments/study/resolved.ts'
 import { askAtTerminal } from '../terminal/question.ts'
 
 /**
@@ -45,13 +44,13 @@ export async function includedNames(
  * @throws if something that the user has not named cannot stay behind
  */
 export async function sharedWithWorkers(
-  studies: readonly (Study | VariantStudy)[],
+  studies: readonly ResolvedStudy[],
   include: readonly string[] | undefined,
 ): Promise<ReadonlySet<string>> {
   const items = studies.flatMap(privateItemsOf)
   const words = await includedNames(items, include, 'Redis')
   const { included, withheld } = divide(items, words)
-  const programs = studies.flatMap(studiesIn).flatMap(({ study }) => study.model.program ?? [])
+  const programs = studies.flatMap(({ variants }) => variants).flatMap(({ study }) => study.model.program ?? [])
   const texts = new Map([['the model', programs.map(textOfValue).join('\n')]])
   refuseHeld(
     [...withheld, ...repeatedIn(texts, withheld)],

@@ -18,16 +18,16 @@ import type { Executor } from '../run/executor/executor.ts'
 import type { FreeFactorName, StudyKey, StudyOf } from '../study/files/module.ts'
 import type { StudyInput } from '../study/schema/schema.ts'
 import type { Study, StudyLibrary } from '../study/study.ts'
-import { refuseIdle } from '../study/factors/stated-values.ts'
 import { eachAtOneDetail } from '../run/precision/one-detail.ts'
-import { runStudy, type StudyOptions } from '../run/sweep/run-study.ts'
+import { runStudy } from '../run/sweep/run-study.ts'
 import { finishedRuns } from '../run/rows/repeat.ts'
 import { type MeasuredReader, Results, type ResultsContext } from './results.ts'
-import { readVariants, type VariantStudy } from '../study/variants/read-variants.ts'
-import { sourceOfObject, withNamedPolicies } from '../study/study-object.ts'
+import { asResolved, plainStudyOf, type ResolvedStudy } from '../study/resolved.ts'
+import { holding, sourceOfObject, studyOfObject, withNamedPolicies } from '../study/study-object.ts'
 import type { Findings } from '../run/sweep/findings.ts'
 import { joinedFindings } from '../run/sweep/joined-findings.ts'
 import { checkCount, countLimits } from '../../models/framework/values/limits.ts'
+import { resolveStudy } from '../study/resolve.ts'
 
 /** Options for running an experiment. */
 export interface Options {
@@ -102,53 +102,35 @@ export function studyOfSetting<P extends Parameters, M extends Metrics>(
 }
 
 /**
- * Runs a study and keeps its results in memory.
+ * Runs each variant of a study with an executor of its own, and keeps the joined results in memory.
+ * @param measuredOf reads the measurements of a plain study
  * @throws when the signal stopped it
  */
 export async function experiment<Metric extends string>(
-  study: Study,
-  executor: Executor,
-  options: Options & Pick<ResultsContext, 'converters'> & { readonly keepsLength?: boolean },
-  measured?: MeasuredReader,
-): Promise<Results<Metric>> {
-  const findings = await findingsIn(study, executor, options)
-  const finished = finishedRuns(study.model, findings.runs, study.description)
-  return new Results(findings, measured, [study], { finished, converters: options.converters })
-}
-
-async function findingsIn(
-  study: Study,
-  executor: Executor,
-  options: Options & Pick<StudyOptions, 'leastDetail'>,
-): Promise<Findings> {
-  try {
-    const { findings } = await runStudy(study, { ...options, executor })
-    if (findings === undefined) throw stopped(options.signal)
-    return findings
-  } finally {
-    await executor.close?.()
-  }
-}
-
-/** Runs each variant with an executor of its own, and joins their results. */
-export async function experimentOfVariants<Metric extends string>(
-  study: VariantStudy,
+  study: ResolvedStudy,
   executorOf: (variant: Study) => Executor | Promise<Executor>,
-  options: Options & Pick<ResultsContext, 'converters'>,
+  options: Options & Pick<ResultsContext, 'converters'> & { readonly keepsLength?: boolean },
+  measuredOf?: (plain: Study) => Promise<MeasuredReader>,
 ): Promise<Results<Metric>> {
-  refuseIdle(study)
-  const planned = study.variants.map((one) => one.study)
+  const plain = plainStudyOf(study)
+  const measured = plain === undefined ? refuseMeasured : await measuredOf?.(plain)
+  const planned = study.variants.map((variant) => variant.study)
   const found: Findings[] = []
   await eachAtOneDetail(planned, async (i, leastDetail) => {
-    found[i] = await findingsIn(planned[i]!, await executorOf(planned[i]!), { ...options, leastDetail })
-    return { missing: 0, detail: found[i].description.detail }
+    const executor = await executorOf(planned[i]!)
+    const running = runStudy(planned[i]!, { ...options, executor, leastDetail })
+    const { findings } = await running.finally(() => executor.close?.())
+    if (findings === undefined) throw stopped(options.signal)
+    found[i] = findings
+    return { missing: 0, detail: findings.description.detail }
   })
-  const measured: MeasuredReader = async (_, given) => {
-    if (given === undefined) return { points: [], notes: [] }
-    throw new Error('"measured" belongs to one system, and the study has variants; give the chart "published" points.')
-  }
   const finished = planned.flatMap(({ model }, i) => finishedRuns(model, found[i]!.runs, study.description, i))
   return new Results(joinedFindings(study, found), measured, planned, { finished, converters: options.converters })
+}
+
+const refuseMeasured: MeasuredReader = async (_, given) => {
+  if (given === undefined) return { points: [], notes: [] }
+  throw new Error('"measured" belongs to one system, and the study has variants; give the chart "published" points.')
 }
 
 type WithModels = Pick<StudyObject, 'variants'> & { readonly model?: unknown }
@@ -160,16 +142,22 @@ export function modelsIn({ model, variants = {} }: WithModels): Model[] {
   ) as Model[]
 }
 
-/** Reads the variants that a program has made. Two model objects may have one name, so each is looked up by its position. */
-export function variantsOfObject(study: WithModels, library: StudyLibrary): Promise<VariantStudy> {
+/** Resolves a study that a program has made. */
+export async function resolveObject(study: WithModels, library: StudyLibrary): Promise<ResolvedStudy> {
+  if (study.variants === undefined) {
+    const model = study.model as string | Model | undefined
+    const withModel = typeof model === 'object' ? { ...library, ...holding(model, library.readText) } : library
+    return asResolved(await studyOfObject({ ...study, model }, withModel))
+  }
+  // Two model objects may have one name, so each is looked up by its position.
   const models: unknown[] = modelsIn(study)
   const named = (keys: { readonly model?: unknown }): object =>
     models.includes(keys.model) ? { ...keys, model: String(models.indexOf(keys.model)) } : keys
-  const variants = Object.fromEntries(Object.entries(study.variants!).map(([name, keys]) => [name, named(keys ?? {})]))
+  const variants = Object.fromEntries(Object.entries(study.variants).map(([name, keys]) => [name, named(keys ?? {})]))
   const findModel: StudyLibrary['findModel'] = async (given) =>
     Number(given) in models ? { model: models[Number(given)] as Model } : library.findModel(given)
   const [content, passed] = withNamedPolicies({ ...named(study), variants })
-  return readVariants('study', sourceOfObject(content), { ...library, findModel, passed })
+  return resolveStudy({ name: 'study', source: sourceOfObject(content), library: { ...library, findModel, passed } })
 }
 
 /** What to throw when an experiment was stopped: the reason of its signal, if there is one. */

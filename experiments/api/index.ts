@@ -9,32 +9,30 @@ import type { OfBundled } from '../../models/framework/model/names.ts'
 import type { Model } from '../../models/framework/model/definition.ts'
 import { recordOf } from '../run/executor/execute-run.ts'
 import type { Executor } from '../run/executor/executor.ts'
-import { refuseIdle } from '../study/factors/stated-values.ts'
 import { loadWholeStudy } from '../study/files/load-study.ts'
 import { onDisk } from '../study/files/library.ts'
 import type { StudyKey, WithKeys } from '../study/files/module.ts'
 import { namedModel } from '../study/files/named-model.ts'
 import type { Study } from '../study/study.ts'
-import { holding, studyOfObject, withNamedPolicies } from '../study/study-object.ts'
+import { withNamedPolicies } from '../study/study-object.ts'
 import { validate as validateNames, type ClaimResult } from '../checks/validate/validate.ts'
 import {
   checkSweep,
-  experiment,
-  experimentOfVariants,
-  modelsIn,
-  variantsOfObject,
   inThisThread,
+  modelsIn,
   type Options,
   type ReplicateOptions,
+  resolveObject,
   type ResultsOf,
   stopped,
   type StudyObject,
   studyOfSetting,
+  experiment,
 } from './experiment.ts'
 import { withFileWarnings } from './file-warnings.ts'
 import type { Converters, MeasuredReader } from './results.ts'
-import type { VariantStudy } from '../study/variants/read-variants.ts'
 import { checkCount, countLimits } from '../../models/framework/values/limits.ts'
+import { refuseIdle } from '../study/factors/stated-values.ts'
 
 export type { RunRecord, StudyDescription } from '../../analysis/record.ts'
 export type { SummaryRow } from '../../analysis/summary.ts'
@@ -84,14 +82,13 @@ export async function sweep<
       `jobs = ${jobs}: a policy that is passed as a function runs in this thread; give the path of its file.`,
     )
   const study = await withFileWarnings(() =>
-    typeof given === 'string' ? loadWholeStudy(given) : readObject(given as StudyObject),
+    typeof given === 'string' ? loadWholeStudy(given) : resolveObject(given as StudyObject, onDisk('.')),
   )
+  refuseIdle(study)
   const executorOf = async ({ model }: Study): Promise<Executor> =>
     jobs === 1 ? inThisThread((spec) => recordOf(async () => model, spec)) : threads(jobs)
-  if ('variants' in study) return await experimentOfVariants(study, executorOf, { ...options, converters })
-  refuseIdle(study)
-  const measured = await withFileWarnings(() => measuredReader(study))
-  return await experiment(study, await executorOf(study), { ...options, converters }, measured)
+  const measuredOf = (plain: Study): Promise<MeasuredReader> => withFileWarnings(() => measuredReader(plain))
+  return await experiment(study, executorOf, { ...options, converters }, measuredOf)
 }
 
 /**
@@ -128,16 +125,6 @@ export async function validate(
   } finally {
     await executor.close?.()
   }
-}
-
-async function readObject<P extends Parameters, M extends Metrics>(
-  given: StudyObject<P, M>,
-): Promise<Study | VariantStudy> {
-  const model = given.model as string | Model | undefined
-  const disk = onDisk('.')
-  if (given.variants !== undefined) return await variantsOfObject(given, disk)
-  const library = typeof model === 'object' ? { ...holding(model, disk.readText), loadPolicy: disk.loadPolicy! } : disk
-  return await studyOfObject({ ...given, model }, library)
 }
 
 /** Reads the study's own measurements at once, so that a mistake in them shows before any run. */

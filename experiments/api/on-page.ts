@@ -7,21 +7,19 @@ import type { Parameters } from '../../models/framework/parameters/parameter.ts'
 import type { MetricName } from '../../models/framework/model/names.ts'
 import type { Model } from '../../models/framework/model/definition.ts'
 import { failedRun, runSpec } from '../run/executor/run-spec.ts'
-import { holding, studyOfObject } from '../study/study-object.ts'
 import {
   checkSweep,
-  experiment,
-  experimentOfVariants,
-  variantsOfObject,
   inThisThread,
   type Options,
   type ReplicateOptions,
+  resolveObject,
   type StudyObject,
   studyOfSetting,
+  experiment,
 } from './experiment.ts'
 import type { Results } from './results.ts'
-import { refuseIdle } from '../study/factors/stated-values.ts'
 import type { Executor } from '../run/executor/executor.ts'
+import { refuseIdle } from '../study/factors/stated-values.ts'
 
 export { simulate } from '../../models/framework/index.ts'
 export { Chart, Results, Table } from './results.ts'
@@ -40,13 +38,10 @@ export async function sweep<P extends Parameters, M extends Metrics>(
       `"${model}" is a name, which a browser cannot look up: pass the model object, such as one imported from "meanwhile/models/queueing/mmc".`,
     )
   checkSweep(options, true)
-  if (typeof given === 'object' && given.variants !== undefined) {
-    const nothing = { modelNames: async () => [], findModel: async () => undefined, readText: () => undefined }
-    return await experimentOfVariants(await variantsOfObject(given, nothing), executorOf, options)
-  }
-  const study = await studyOfObject({ ...(given as object), model }, holding(model))
+  const noFiles = { modelNames: async () => [], findModel: async () => undefined, readText: () => undefined }
+  const study = await resolveObject(given as StudyObject, noFiles)
   refuseIdle(study)
-  return await experiment(study, executorOf({ model }), options)
+  return await experiment(study, executorOf, options)
 }
 
 function executorOf({ model }: { readonly model: Model }): Executor {

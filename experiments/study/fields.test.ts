@@ -103,7 +103,7 @@ where: faults.errors.for < 3s`)
     const study = await loadWholeStudy(
       fileWith(`${errors}variants: { a: {}, b: { fix: { faults.errors.share: 9% } } }`),
     )
-    const shares = ('variants' in study ? study.variants : []).map(
+    const shares = study.variants.map(
       ({ study: { model, points } }) =>
         (resolveParameters(model, points[0]!).resolved['faults'] as { share: number }[])[0]!.share,
     )

@@ -12,7 +12,7 @@
  *
  * Models and files come from a `StudyLibrary`, so a browser can read a study too; `files/` has the one for Node.
  * `setting.ts` prepares a single setting. `design/plan.ts` turns a study into runs.
- * `variants/` reads a study of several designs as several ordinary ones.
+ * `resolve.ts` is the entry for commands: it reads each variant of a study in this way (`variants/`).
  * @module
  */
 import { mapMetric } from '../../analysis/chart/map/networks.ts'

@@ -33,9 +33,8 @@ async function why(given: string, options: WhyOptions): Promise<void> {
   const { explainPlan } = await import('../../../experiments/run/store/why.ts')
   const { withStoredIds } = await import('../../../experiments/run/store/stored-ids.ts')
   const { idRuleOf } = await import('../../../experiments/run/store/id-rule.ts')
-  const { studiesIn } = await import('../../../experiments/study/variants/read-variants.ts')
   const whole = await studyOfFolder(given, folders[0])
-  for (const { study: named, folder } of studiesIn(whole.study)) {
+  for (const { study: named, folder } of whole.study.variants) {
     const out = join(whole.out, folder)
     const study = withStoredIds(named, out)
     const { total, saved, reasons } = explainPlan(wantedRuns(study, out), out, idRuleOf(study))

@@ -1,5 +1,5 @@
 import type { Command } from '../../options/command.ts'
-import { mainModels } from '../../terminal/main-models.ts'
+import { mainModels } from '../../../experiments/study/main-metrics.ts'
 import { table, wrapped } from '../../terminal/table.ts'
 import { exitCodes, print } from '../../terminal/terminal.ts'
 

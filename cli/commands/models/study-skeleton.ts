@@ -3,17 +3,18 @@ import { basename, dirname } from 'node:path'
 import { stringify } from 'yaml'
 import { registerModel } from '../../../experiments/inputs/user-model/register-model.ts'
 import { bundledStudies, findStudy } from '../../../experiments/study/files/bundled.ts'
-import { openModel, readWhole } from '../../../experiments/study/files/load-study.ts'
+import { openModel } from '../../../experiments/study/files/load-study.ts'
 import { chartsOf, isModel, pathFrom } from '../../../experiments/study/files/varied-study.ts'
 import { changedSource } from '../../../experiments/study/text/place.ts'
 import type { Model, Parameter, PlainValue } from '../../../models/framework/model/definition.ts'
 import { idleSettings } from '../../../models/framework/model/idle.ts'
 import { resolveParameters } from '../../../models/framework/model/resolve.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
-import { mainMetricsOf } from '../../terminal/main-models.ts'
+import { mainMetricsOf } from '../../../experiments/study/main-metrics.ts'
 import type { SkeletonFile } from './skeleton.ts'
 import type { ParameterValues } from '../../../models/framework/parameters/parameter.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
+import { resolveStudy } from '../../../experiments/study/resolve.ts'
 
 type Factors = Readonly<Record<string, readonly PlainValue[]>>
 
@@ -57,7 +58,7 @@ async function studyOfModel(given: string, folder: string): Promise<string> {
   const vary = firstFactors[model.name] ?? firstFactor(model)
   const opened = openModel(given)
   const content = { model: given, title: model.title, vary }
-  const { description } = await readWhole({ ...opened, source: changedSource(opened.source, { content }) })
+  const { description } = await resolveStudy({ ...opened, source: changedSource(opened.source, { content }) })
   const charts = chartsOf(description, mainMetricsOf(description).slice(0, chartCount))
   const factors = Object.entries(vary).map(([factor, levels]) => `\n  ${factor}: ${inOneLine(levels)}`)
   return `${stringify({ model: pathFrom(folder, given), title: model.title })}

@@ -15,7 +15,7 @@ import type { StudyContent } from '../../../experiments/study/schema/schema.ts'
 import { choices } from '../../../experiments/study/text/place.ts'
 import { howToMeasure } from '../../../models/framework/metrics/percentile-hints.ts'
 import { caught, ValueProblem } from '../../../models/framework/values/value-problem.ts'
-import { mainMetricsOf } from '../../terminal/main-models.ts'
+import { mainMetricsOf } from '../../../experiments/study/main-metrics.ts'
 import { didYouMean } from '../../../models/framework/values/suggest.ts'
 
 export interface ChartKeys {

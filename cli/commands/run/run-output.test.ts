@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { loadModel } from '../../../models/framework/catalogue/registry.ts'
-import { mainModels } from '../../terminal/main-models.ts'
+import { mainModels } from '../../../experiments/study/main-metrics.ts'
 import { runHere } from '../../testing/run-here.ts'
 
 const short = '--warm-up 0s --horizon 2s --replications 3 --jobs 1'.split(' ')

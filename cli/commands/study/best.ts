@@ -131,12 +131,12 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   const { reportSweep, reportPrevious, reportFailures } = await import('./sweep-report.ts')
   const { withStoredIds } = await import('../../../experiments/run/store/stored-ids.ts')
   const { measuringPercentiles } = await import('../../../experiments/study/planned.ts')
-  const { withEach } = await import('../../../experiments/study/variants/read-variants.ts')
+  const { mapVariants, plainStudyOf } = await import('../../../experiments/study/resolved.ts')
   const { refuseMistakesOfStudy } = await import('../../../experiments/study/factors/stated-values.ts')
   const named = await loadWholeStudy(name, overridesOf(options))
   refuseMistakesOfStudy(named, Object.keys(assignments(options.set)))
   const out = options.out ?? (await import('./own-folder.ts')).ownFolder(named)
-  const study = withEach(named, (one) => {
+  const study = mapVariants(named, (one) => {
     const folder = options.fresh === true ? undefined : join(out, one.folder)
     const stored = withStoredIds(measuringPercentiles(one.study, [metric]), folder, options.reuse)
     // Differences on common random numbers are narrow as they are, and need replications that are independent.
@@ -154,9 +154,9 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   let found: Judgement | undefined
   const judged = (judgement: Judgement): void => void (found = judgement)
   const { allocateIn, again } = untilBestVariant(search, judged)
-  const searched = withEach(study, (one) => ({
+  const searched = mapVariants(study, (one) => ({
     ...one.study,
-    allocate: 'variants' in study ? allocateIn(one) : untilBest(search, judged),
+    allocate: plainStudyOf(study) ? untilBest(search, judged) : allocateIn(one),
   }))
   const result = await runSweep(searched, out, { ...options, again })
   if (!result.complete || found === undefined) return reportSweep(result, searched)

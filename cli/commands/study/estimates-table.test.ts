@@ -7,6 +7,7 @@ import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { readManifest } from '../../../analysis/manifest.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import { answerOfSweep } from './estimates-table.ts'
+import { asResolved } from '../../../experiments/study/resolved.ts'
 
 type Levels = Readonly<Record<string, PlainValue>>
 
@@ -37,7 +38,7 @@ const rowsOf = ({ points, description }: Study, estimate: (levels: Levels) => nu
 
 /** The cells of each line of the table, and the lines below it. */
 function answer(study: Study, rows: readonly SummaryRow[]): { cells: string[][]; notes: string[] } {
-  const [table, notes] = answerOfSweep(study, rows, 'out').split('\n\n')
+  const [table, notes] = answerOfSweep(asResolved(study), rows, 'out').split('\n\n')
   return { cells: table!.split('\n').map((line) => line.trim().split(/ {2,}/)), notes: notes?.split('\n') ?? [] }
 }
 
@@ -58,9 +59,9 @@ describe('few design points', async () => {
   const study = await read('vary: { servers: [9, 10, 11] }\nmeasure: [meanWait]')
 
   it('get a row each, with intervals, bounds and units', () => {
-    expect(answerOfSweep(study, [row({ servers: 9 }, 0.0123456, 0.00123), row({ servers: 10 }, 0.004, NaN)], '')).toBe(
-      'servers       meanWait\n9        12.3 ± 1.2 ms\n10                4 ms\n\n2 design points: 2 measured.',
-    )
+    expect(
+      answerOfSweep(asResolved(study), [row({ servers: 9 }, 0.0123456, 0.00123), row({ servers: 10 }, 0.004, NaN)], ''),
+    ).toBe('servers       meanWait\n9        12.3 ± 1.2 ms\n10                4 ms\n\n2 design points: 2 measured.')
     const unseen = row({ servers: 9 }, 0, 0, { flags: ['AT-MOST=0.003', 'TARGET-MISSED'] })
     const { cells, notes } = answer(study, [unseen])
     expect(cells[1]).toEqual(['9', '0 s (at most 3 ms)'])
@@ -89,7 +90,7 @@ describe('few design points', async () => {
       row({ servers: 9 }, 1, 0.1, { flags: ['SHORT'] }),
       row({ servers: 10 }, 1, 0.1, { flags: ['FAILED=1'] }),
     ]
-    expect(answerOfSweep(study, rows, '', undefined, 'Run longer.').split('\n').slice(-2)).toEqual([
+    expect(answerOfSweep(asResolved(study), rows, '', undefined, 'Run longer.').split('\n').slice(-2)).toEqual([
       '2 design points: 1 rough, 1 invalid.',
       'Values are invalid because some runs failed: see the warning above.',
     ])

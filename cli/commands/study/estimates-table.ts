@@ -22,8 +22,7 @@ import type { SummaryRow } from '../../../analysis/summary.ts'
 import { answerText } from '../../../experiments/study/design/formula-words.ts'
 import { formulasAt } from '../../../experiments/study/design/formulas.ts'
 import { pointsOf } from '../../../experiments/study/design/plan.ts'
-import type { Study } from '../../../experiments/study/study.ts'
-import type { VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
+import { plainStudyOf, type ResolvedStudy } from '../../../experiments/study/resolved.ts'
 import { byLevel, type Dimension, fits, type Layout, mostLines, pivot } from '../../terminal/pivot.ts'
 import { levelCell, right, wrapped } from '../../terminal/table.ts'
 import {
@@ -39,8 +38,6 @@ import {
 } from './shown-estimates.ts'
 import { withCensoredBound } from '../../../analysis/unended.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
-
-type AnyStudy = Study | VariantStudy
 
 /** No more columns of estimates than these fit a screen. */
 const mostColumns = 8
@@ -64,7 +61,7 @@ interface Shown {
  * @param runs tell where an interval must end
  */
 export function answerOfSweep(
-  study: AnyStudy,
+  study: ResolvedStudy,
   summary: readonly SummaryRow[],
   out: string,
   runs?: Parameters<typeof withPossibleRows>[2],
@@ -93,13 +90,13 @@ export function answerOfSweep(
 }
 
 /** The levels of a factor that are too long for a table, in the order of their numbers. */
-function longLevels({ description, model }: AnyStudy, name: string): PlainValue[] {
+function longLevels({ description, model }: ResolvedStudy, name: string): PlainValue[] {
   const { levels = [] } = description.factors.find((factor) => factor.name === name) ?? {}
   return name in model.parameters ? levels.filter((level) => String(level).length > longestLevel) : []
 }
 
 /** A line for each level that the table shows by its number. */
-function levelLines(study: AnyStudy, { rows }: Shown): string[] {
+function levelLines(study: ResolvedStudy, { rows }: Shown): string[] {
   return study.description.factors.flatMap(({ name }) =>
     longLevels(study, name).flatMap((level, i) =>
       rows.some(({ factors }) => factors[name] === level)
@@ -119,7 +116,7 @@ function missedTargets(cells: readonly Cell[]): string[] {
  * The count of the design points by state, and one next step. They cover the metrics in the table and in the charts, and any
  * other for which the runs are too short.
  */
-function stateLines({ description }: AnyStudy, cells: readonly Cell[], shown: Shown, advice?: string): string[] {
+function stateLines({ description }: ResolvedStudy, cells: readonly Cell[], shown: Shown, advice?: string): string[] {
   const drawn = drawnMetrics(description)
   const isAll = description.metrics.length <= few.metrics
   const inView = cells.filter(
@@ -147,7 +144,7 @@ function nextStep(rows: readonly SummaryRow[], advice: string | undefined, remed
   return `${rough.metric} is rough (${reasonOf(rough)}). Use ${remedy}.`
 }
 
-function largestTable(study: AnyStudy, all: readonly Cell[]): { shown: Shown; chosen?: string | undefined } {
+function largestTable(study: ResolvedStudy, all: readonly Cell[]): { shown: Shown; chosen?: string | undefined } {
   const ranked = rankedMetrics(study, all).slice(0, mostLines)
   const cells = all.filter(({ metric }) => ranked.includes(metric))
   const formulas = formulasOf(study)
@@ -195,7 +192,7 @@ const isX = (dimension: Dimension, chart?: ChartSpec): number => Number(dimensio
 
 /** The tables of some metrics, in each layout and ever more briefly. */
 function* tablesOf(
-  study: AnyStudy,
+  study: ResolvedStudy,
   part: Part,
   metrics: readonly string[],
   formulas?: Layout<Cell>['beside'],
@@ -258,13 +255,13 @@ interface Style {
 }
 
 /** The noun that a metric counts, if a style leaves it out of the cells. */
-function nounOf({ description }: AnyStudy, { row }: Cell, { isBare }: Style): string | undefined {
+function nounOf({ description }: ResolvedStudy, { row }: Cell, { isBare }: Style): string | undefined {
   const unit = unitIn(description.metrics, row.metric)
   return isBare && /^[a-z]{3,}$/.test(unit) && unitsFor(unit).length === 0 ? unit : undefined
 }
 
 /** How a table writes the level of a factor, of a key, or of the metrics. */
-function labelsIn(study: AnyStudy, { isList }: Part, style: Style): (name: string, cell: Cell) => string {
+function labelsIn(study: ResolvedStudy, { isList }: Part, style: Style): (name: string, cell: Cell) => string {
   const units = new Map(factorsAndKeys(study.description).map(({ name, unit }) => [name, unit]))
   return (name, cell) => {
     if (name === '') {
@@ -283,13 +280,13 @@ function labelsIn(study: AnyStudy, { isList }: Part, style: Style): (name: strin
   }
 }
 
-function estimateText(study: AnyStudy, cell: Cell, style: Style, row = cell.row): string {
+function estimateText(study: ResolvedStudy, cell: Cell, style: Style, row = cell.row): string {
   const unit = nounOf(study, cell, style) === undefined ? unitIn(study.description.metrics, row.metric) : ''
   return formatByState(withCensoredBound(row, study.description.metrics), unit)
 }
 
 /** A cell that stands alone says its own failures and state. `about` and `more than` say that it is rough. */
-function wholeText(study: AnyStudy, cell: Cell, style: Style): string {
+function wholeText(study: ResolvedStudy, cell: Cell, style: Style): string {
   const text = estimateText(study, cell, style)
   const state = stateOf(cell.row)
   if (state === 'measured' || (state === 'rough' && /^(about|more than)/.test(text))) return text
@@ -299,7 +296,7 @@ function wholeText(study: AnyStudy, cell: Cell, style: Style): string {
 /** A row of a design point has a column for its failures, unless wrong answers must be told from them. */
 const isInColumn = ({ row }: Cell): boolean => wrongOf(row) === 0 && !mayBeWrong(row)
 
-function plainText(study: AnyStudy, cell: Cell, style: Style): string {
+function plainText(study: ResolvedStudy, cell: Cell, style: Style): string {
   const flags = cell.row.flags.filter((flag) => !(isInColumn(cell) && flag.startsWith('UNANSWERED')))
   return estimateText(study, cell, style, { ...cell.row, flags })
 }
@@ -323,8 +320,9 @@ const ofDesignPoints: Layout<Cell>['after'] = [
 ]
 
 /** The column with the answers by formula of a system. */
-function formulasOf(study: AnyStudy): Layout<Cell>['beside'] {
-  if ('variants' in study || study.points.length >= mostLines) return undefined
+function formulasOf(resolved: ResolvedStudy): Layout<Cell>['beside'] {
+  const study = plainStudyOf(resolved)
+  if (study === undefined || study.points.length >= mostLines) return undefined
   const solved = new Map(pointsOf(study).map(({ id, parameters }) => [id, formulasAt(study, parameters)]))
   const isKnown = (metric: string): boolean => [...solved.values()].some((one) => one?.values[metric] !== undefined)
   return {

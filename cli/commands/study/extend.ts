@@ -27,8 +27,8 @@ async function extend(name: string, options: ExtendOptions): Promise<void> {
   const { runSweep } = await import('./run-sweep.ts')
   const { reportSweep } = await import('./sweep-report.ts')
   const { study, out } = await studyOfFolder(name, options.out)
-  const { withEach } = await import('../../../experiments/study/variants/read-variants.ts')
-  const extended = withEach(study, (one) =>
+  const { mapVariants } = await import('../../../experiments/study/resolved.ts')
+  const extended = mapVariants(study, (one) =>
     extendedStudy(one.study, join(out, one.folder), options.by, options.sameCode),
   )
   reportSweep(await runSweep(extended, out, options), extended)

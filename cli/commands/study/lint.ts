@@ -42,6 +42,7 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
   const { refuseMistakesOfStudy } = await import('../../../experiments/study/factors/stated-values.ts')
   const { measuredOfSweep } = await import('../../../experiments/run/sweep/measured-of-sweep.ts')
+  const { plainStudyOf } = await import('../../../experiments/study/resolved.ts')
   const { findingLines, countFindings } = await import('../../terminal/findings.ts')
   const { answerLines, answersOf } = await import('../../terminal/formulas.ts')
   if (rules === true) {
@@ -64,11 +65,12 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
       const ofTypes = await typeFindings(name, read)
       if (typeof ofTypes === 'string') warn(ofTypes)
       else for (const finding of ofTypes) all.push(finding)
-      if ('variants' in study) continue
-      await measuredOfSweep(study, folder)
-      const found = names.length > 0 && json !== true ? answersOf(study) : []
+      const plain = plainStudyOf(study)
+      if (plain === undefined) continue
+      await measuredOfSweep(plain, folder)
+      const found = names.length > 0 && json !== true ? answersOf(plain) : []
       const heading = names.length > 1 ? `${name}:\n` : ''
-      if (found.length > 0) answers.push(`${heading}${answerLines(study, found).join('\n')}\n`)
+      if (found.length > 0) answers.push(`${heading}${answerLines(plain, found).join('\n')}\n`)
     } catch (error) {
       // One broken study must not hide what is wrong with the others.
       reportError(error)

@@ -18,20 +18,11 @@ export function addMerge(program: Command): void {
 
 async function merge(name: string, folders: string[], options: { out?: string }): Promise<void> {
   const { studyOfFolder } = await import('../../../experiments/run/store/study-of-folder.ts')
-  const { mergeParts } = await import('../../../experiments/run/sweep/sweep.ts')
+  const { mergeShards } = await import('../../../experiments/run/sweep/sweep-variants.ts')
   const { reportSweep } = await import('./sweep-report.ts')
   const { givenCommand } = await import('../../terminal/shell.ts')
   const { study, out } = await studyOfFolder(name, options.out, folders)
-  const { sweepVariants } = await import('../../../experiments/run/sweep/sweep-variants.ts')
-  const chosen = { out, reuse: folders, command: givenCommand() }
-  // A merge accepts any code, so a variant must see no runs but its own: another may have the same ids.
-  const result = await ('variants' in study
-    ? sweepVariants(study, {
-        ...chosen,
-        sweepOne: (one, where) =>
-          mergeParts(one.study, { ...chosen, ...where, reuse: folders.map((folder) => `${folder}/${one.folder}`) }),
-      })
-    : mergeParts(study, chosen))
+  const result = await mergeShards(study, { out, reuse: folders, command: givenCommand() })
   if (result.complete) return reportSweep(result, study)
   const sweep = commandLine(['meanwhile', 'sweep', name, ...settingWords(study.description.set), '--out', out])
   const why = commandLine(['meanwhile', 'why', name, '--results', out])

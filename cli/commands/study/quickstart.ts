@@ -45,7 +45,7 @@ async function quickstart({ jobs, out, all, main }: Options): Promise<void> {
   const { close: _, ...threads } = await makeExecutor({ jobs }, out)
   for (const { name, out: folder } of studies) {
     const study = await loadWholeStudy(name)
-    const { question = study.description.title, content } = 'variants' in study ? study.variants[0]!.study : study
+    const { question = study.description.title, content } = study.variants[0]!.study
     print(`${name} (${entries.length + 1} of ${studies.length})`)
     printIndented(question)
     const result = await runSweep(study, folder, { jobs }, study.description.limits ? undefined : threads)

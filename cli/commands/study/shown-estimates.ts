@@ -8,10 +8,9 @@ import { list } from '../../../analysis/words.ts'
 import type { Factor, StudyDescription } from '../../../analysis/record.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { spread } from '../../../experiments/study/design/formulas.ts'
-import type { Study } from '../../../experiments/study/study.ts'
-import { studiesIn, type VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../../experiments/study/resolved.ts'
 import { isOfPolicy } from '../../../models/framework/model/policy/policy.ts'
-import { mainModels } from '../../terminal/main-models.ts'
+import { mainModels } from '../../../experiments/study/main-metrics.ts'
 import { byLevel, type Dimension, mostLines, type Placed, placeOf } from '../../terminal/pivot.ts'
 
 /** An estimate at the levels of the factors and of its key. */
@@ -56,7 +55,7 @@ export function drawnMetrics(study: StudyDescription): string[] {
  * The metrics for a table, the most important first: those of the charts, of `measure` and of the user's policies. If
  * the study names none, they are those that `run` shows first of a main model, or else those that a gate judges.
  */
-export function rankedMetrics(study: Study | VariantStudy, cells: readonly Cell[]): string[] {
+export function rankedMetrics(study: ResolvedStudy, cells: readonly Cell[]): string[] {
   const { description, model } = study
   const drawn = drawnMetrics(description)
   // The links that a map adds would crowd out what the study measures.
@@ -64,7 +63,7 @@ export function rankedMetrics(study: Study | VariantStudy, cells: readonly Cell[
     declaredName(name) === mapMetric && description.charts.some(({ kind }) => kind === 'map')
   const families = new Map(cells.map(({ row, metric }) => [row.metric, metric]))
   const all = [...families.keys()].filter((name) => !isOnMap(name))
-  const measured = studiesIn(study)
+  const measured = study.variants
     .flatMap((one) => one.study.content.measure ?? [])
     .flatMap((named) => all.filter((name) => declaredName(name) === named))
   const derivedMetrics = description.metrics.flatMap(({ name, derived }) => (derived === undefined ? [] : name))

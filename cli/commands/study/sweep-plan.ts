@@ -5,7 +5,7 @@ import { runCode } from '../../../experiments/run/store/code-hash.ts'
 import { idRuleOf } from '../../../experiments/run/store/id-rule.ts'
 import { Journal, otherResults } from '../../../experiments/run/store/journal.ts'
 import { withStoredIds } from '../../../experiments/run/store/stored-ids.ts'
-import { lintStudy, openFindings } from '../../../experiments/checks/lint/lint.ts'
+import { lintVariant, openFindings } from '../../../experiments/checks/lint/lint.ts'
 import { pilotSpecs, runPilot } from '../../../experiments/run/executor/timed-pilot.ts'
 import { countRuns, planOf, planSettings, type RunSpec } from '../../../experiments/study/design/plan.ts'
 import type { Study } from '../../../experiments/study/study.ts'
@@ -20,6 +20,8 @@ import { levelCell, right, table } from '../../terminal/table.ts'
 import { largest, smallest } from '../../../models/framework/values/extremes.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { percent, toDigits } from '../../../models/framework/values/numbers.ts'
+import type { ResolvedStudy } from '../../../experiments/study/resolved.ts'
+import { print } from '../../terminal/terminal.ts'
 
 /** Runs of the pilot, and the seconds after which it ends. */
 const pilotRuns = 5
@@ -36,6 +38,13 @@ export interface PlanOptions {
   readonly pilot: boolean
   /** The sweep begins with an empty folder. */
   readonly fresh?: boolean
+}
+
+/** Prints the plan of each variant, under its name if it has one. */
+export async function printPlans({ variants }: ResolvedStudy, out: string, options: PlanOptions): Promise<void> {
+  for (const { name, folder, study } of variants)
+    if (name === '') print(await describePlan(study, out, options))
+    else print(`Variant ${name}\n${await describePlan(study, `${out}/${folder}`, options)}\n`)
 }
 
 /** What a sweep would do, in words: factors, points, runs, what is there already, its cost, and what lint finds. */
@@ -55,7 +64,7 @@ export async function describePlan(asked: Study, out: string, options: PlanOptio
       : formatLevel(warmUp, 's')
   const identity = { study: study.name, model: description.model, set: description.set, real: description.real }
   const refusal = options.fresh === true ? undefined : otherResults(out, identity)
-  const findings = openFindings(lintStudy(study, out))
+  const findings = openFindings(lintVariant(study, out))
   return [
     `${study.name}: ${description.title}`,
     ...(question === undefined ? [] : [question.trim()]),

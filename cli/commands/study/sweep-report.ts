@@ -16,7 +16,7 @@ import { readRuns } from '../../../analysis/csv/files/read-tables.ts'
 import { effectTable } from '../../../experiments/run/sweep/effects.ts'
 import { right, table } from '../../terminal/table.ts'
 import { answerOfSweep } from './estimates-table.ts'
-import { studiesIn, type VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../../experiments/study/resolved.ts'
 import { ofVariant } from '../../../experiments/study/variants/overlay.ts'
 import { valueForm } from '../../../models/framework/parameters/data/input-texts.ts'
 import { mayHaveNodes } from '../../../models/framework/network/stated.ts'
@@ -26,14 +26,14 @@ import { completedChart } from '../../../experiments/study/charts/automatic.ts'
 import { savedStudyIn } from '../../../experiments/study/files/saved-study.ts'
 import { largest, smallest } from '../../../models/framework/values/extremes.ts'
 import { windowWords } from '../../terminal/window.ts'
-import { mainMetricsOf } from '../../terminal/main-models.ts'
+import { mainMetricsOf } from '../../../experiments/study/main-metrics.ts'
 import { csvText } from '../../../analysis/csv/csv-text.ts'
 
 /** More failed runs than this are counted, not listed. */
 const listedFailures = 5
 
 /** Reports the outcome of a sweep, writes the effects that its design was made for, and sets the exit code. */
-export function reportSweep(result: SweepResult, asked: Study | VariantStudy, hasAutomaticCharts = false): void {
+export function reportSweep(result: SweepResult, asked: ResolvedStudy, hasAutomaticCharts = false): void {
   result.description.doubts?.forEach(warn)
   printResult(result, hasAutomaticCharts)
   reportReplay(result, asked)
@@ -41,7 +41,7 @@ export function reportSweep(result: SweepResult, asked: Study | VariantStudy, ha
   // The ids of its points may be those of earlier results.
   const study = { ...asked, description: result.description }
   const { each = [result] } = result
-  const parts = each.map((own, i) => ({ own, one: { ...studiesIn(asked)[i]!.study, description: own.description } }))
+  const parts = each.map((own, i) => ({ own, one: { ...asked.variants[i]!.study, description: own.description } }))
   for (const { own, one } of parts) reportEffects(one, own.out)
   let runs: readonly RunRow[] | undefined
   const runsOfSweep = (): readonly RunRow[] => (runs ??= readRuns(join(result.out, 'runs.csv'), result.description))
@@ -68,10 +68,10 @@ function suggestChart(study: StudyDescription, out: string): void {
 }
 
 /** Says how to repeat the first run of a protocol that has failed. */
-function reportReplay(result: SweepResult, asked: Study | VariantStudy): void {
+function reportReplay(result: SweepResult, asked: ResolvedStudy): void {
   const { each = [result] } = result
   const i = each.findIndex(({ failures }) => failures.length > 0)
-  const { study, name } = studiesIn(asked)[i] ?? {}
+  const { study, name } = asked.variants[i] ?? {}
   if (study === undefined || !mayHaveNodes(study.model)) return
   const { failures, description } = each[i]!
   const levels = description.factors.map(({ name: factor }) => {

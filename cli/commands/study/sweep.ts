@@ -11,17 +11,14 @@ import { Option } from 'commander'
 import type { Command } from '../../options/command.ts'
 import { addExecutorOptions, type ExecutorChoice, wallTime } from '../../options/executor-options.ts'
 import { moreNames, overridesOf, type SettingOptions } from '../../options/options.ts'
-import { print } from '../../terminal/terminal.ts'
 import { withTypeCheck } from '../../terminal/type-check.ts'
 import { FilesImported } from '../../../experiments/inputs/user-model/files-imported.ts'
 import { saveStudy } from '../../../experiments/study/files/saved-study.ts'
 import type { VariedStudy } from '../../../experiments/study/files/varied-study.ts'
-import type { Study } from '../../../experiments/study/study.ts'
-import type { VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../../experiments/study/resolved.ts'
 import { assignments } from '../../options/assignments.ts'
 import { pointingToVary } from '../../options/several-levels.ts'
 import { isPaper } from '../results/open-results.ts'
-import { mainMetricsOf } from '../../terminal/main-models.ts'
 import { extensions } from '../../../extensions/index.ts'
 
 interface SweepCommandOptions extends ExecutorChoice, Omit<SettingOptions, 'vary'> {
@@ -124,17 +121,16 @@ async function sweepStudy(name: string, given: SweepCommandOptions): Promise<boo
   refuseMistakesOfStudy(asked.study, Object.keys({ ...assignments(given.set), ...assignments(given.vary, '--vary') }))
   const study = withSpending(asked.study, options)
   if (options.real === true) {
-    if ('variants' in study)
+    const { plainStudyOf } = await import('../../../experiments/study/resolved.ts')
+    const plain = plainStudyOf(study)
+    if (plain === undefined)
       throw new Error(`--real measures one design, and ${name} has variants. Choose one with --set variant=NAME.`)
-    await (await extensions.code.loadRealSweep()).sweepForReal(study, options)
+    await (await extensions.code.loadRealSweep()).sweepForReal(plain, options)
     return false
   }
-  const out = asked.out ?? (await import('./own-folder.ts')).ownFolder(study)
+  const out = asked.out ?? options.out ?? (await import('./own-folder.ts')).ownFolder(study)
   if (options.plan === true) {
-    const { describePlan } = await import('./sweep-plan.ts')
-    if (!('variants' in study)) print(await describePlan(study, out, options))
-    for (const one of 'variants' in study ? study.variants : [])
-      print(`Variant ${one.name}\n${await describePlan(one.study, `${out}/${one.folder}`, options)}\n`)
+    await (await import('./sweep-plan.ts')).printPlans(study, out, options)
     return false
   }
   const { checkRoom } = await import('../../../experiments/run/sweep/check-room.ts')
@@ -158,8 +154,8 @@ async function sweepStudy(name: string, given: SweepCommandOptions): Promise<boo
 
 /** The study to sweep. One that the options have made knows its results folder, and is saved there. */
 interface AskedStudy {
-  readonly study: Study | VariantStudy
-  readonly out: string | undefined
+  readonly study: ResolvedStudy
+  readonly out?: string
   readonly varied?: VariedStudy
   /** The folders of earlier sweeps that may have some of its runs. */
   readonly reuse?: readonly string[]
@@ -168,23 +164,20 @@ interface AskedStudy {
 async function askedStudy(given: string, options: SweepCommandOptions, read: Set<string>): Promise<AskedStudy> {
   // With --real, --replications applies only to the real runs; the simulated ones keep the number in the study.
   const set = overridesOf(options.real === true ? { ...options, replications: undefined } : options)
-  const { loadWholeStudy, readToSave } = await import('../../../experiments/study/files/load-study.ts')
+  const { loadWholeStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { folderToSave, isSavedIn, nameInPlace, siblingsOf } = await import('./own-folder.ts')
   const ownName = nameInPlace(given, options.out)
   const isVaried = options.vary.length > 0 || options.metric !== undefined
-  const asWritten = async (): Promise<AskedStudy> => ({
-    study: await loadWholeStudy(given, set, read),
-    out: options.out,
-  })
+  const asWritten = async (): Promise<AskedStudy> => ({ study: await loadWholeStudy(given, set, read) })
   if (!isVaried && (ownName === undefined || Object.keys(set).length === 0)) return await asWritten()
   const { variedStudy } = await import('../../../experiments/study/files/varied-study.ts')
   const vary = assignments(options.vary, '--vary')
-  const made = await variedStudy(given, { vary, set, metrics: options.metric, mainMetrics: mainMetricsOf }, read)
+  const made = await variedStudy(given, { vary, set, metrics: options.metric }, read)
   // With the options that made it, or with more levels or replications, a saved study goes on in its own folder.
   const goesOn = ownName !== undefined && isSavedIn(dirname(given), made, 'extent')
   if (!goesOn && !isVaried) return await asWritten()
   const varied = goesOn ? { ...made, name: ownName } : made
   const out = goesOn ? dirname(given) : folderToSave(varied, options)
   const reuse = options.fresh === true ? [] : siblingsOf(varied, out)
-  return { study: await readToSave(varied, out, read), out, reuse, varied }
+  return { study: await made.resolveIn(out, varied.name), out, reuse, varied }
 }

@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, symlink
 import { parse } from 'csv-parse/sync'
 import { describe, expect, it } from 'vitest'
 import { parse as parseYaml } from 'yaml'
-import { mainModels } from '../../terminal/main-models.ts'
+import { mainModels } from '../../../experiments/study/main-metrics.ts'
 import { runHere, workInScratchFolder } from '../../testing/run-here.ts'
 
 workInScratchFolder('vary')

@@ -104,7 +104,7 @@ async function placesOfFiles(file: string, text: string, read: Set<string>): Pro
   const mayMend = (path: string): boolean => /\.[cm]?[jt]sx?$/.test(path) || text.includes(basename(path))
   const matters = (path: string): boolean => read.has(path) || (study === undefined && mayMend(path))
   const folders = new Set([...read].map((path) => dirname(path)))
-  const entries = study !== undefined && 'content' in study ? [study.content.measured ?? []].flat() : []
+  const entries = study?.variants.flatMap((variant) => variant.study.content.measured ?? []) ?? []
   return [
     ...[...folders].filter(existsSync).map((folder): Watched => [folder, (name) => matters(join(folder, name))]),
     ...entries

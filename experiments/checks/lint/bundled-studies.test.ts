@@ -7,7 +7,6 @@ import type { MetricDescription } from '../../../analysis/record.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { bundledStudies } from '../../study/files/bundled.ts'
 import { loadWholeStudy } from '../../study/files/load-study.ts'
-import { studiesIn } from '../../study/variants/read-variants.ts'
 import { lintStudy, lintSummary, openFindings } from './lint.ts'
 
 const published = join(import.meta.dirname, '../../../results/published')
@@ -27,7 +26,7 @@ const names = bundledStudies().map(({ name }) => name)
 
 it.each(sampled(names, 0.25))('%s raises no warning, before or after its sweep', async (name) => {
   const whole = await loadWholeStudy(name)
-  const after = studiesIn(whole).flatMap(({ study, folder }) => {
+  const after = whole.variants.flatMap(({ study, folder }) => {
     const path = join(published, name, folder)
     const { study: stored } = readManifest(path)
     // Results with other replications are those of an earlier version of the study.

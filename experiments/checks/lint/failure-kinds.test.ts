@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseStudy } from '../../study/files/load-study.ts'
-import { lintStudy } from './lint.ts'
+import { lintVariant } from './lint.ts'
 
 async function warnings(caller: string, crashed: string): Promise<string[]> {
   const text = `
@@ -11,7 +11,7 @@ system:
   web: { part: station, work: 10ms, calls: db }
   db: { part: station, work: 10ms }
 faults: [{ kind: crash, part: ${crashed}, at: 100s, for: 1s }]`
-  const findings = lintStudy(await parseStudy({ name: 'shop', file: 'shop.yaml' }, text), 'no/results/here')
+  const findings = lintVariant(await parseStudy({ name: 'shop', file: 'shop.yaml' }, text), 'no/results/here')
   return findings.filter(({ code }) => code === 'failure-kind').map((one) => one.text)
 }
 

@@ -4,7 +4,7 @@ import type { SummaryRow } from '../../../analysis/summary.ts'
 import { parseStudy } from '../../study/files/load-study.ts'
 import type { Study } from '../../study/study.ts'
 import { overloadedParts } from '../../run/sweep/overloaded-parts.ts'
-import { lintRules, lintStudy, lintSummary, openFindings } from './lint.ts'
+import { lintRules, lintVariant, lintSummary, openFindings } from './lint.ts'
 import { resultRules } from './result-rules.ts'
 import type { LintSubject } from './rule.ts'
 
@@ -14,7 +14,7 @@ const head = 'model: queueing/mmc\ntitle: Wait\n'
 const run = 'run: { warmUp: 500s, horizon: 5500s, replications: 10 }\n'
 const read = (text: string) => parseStudy({ name: 'wait', file: 'wait.yaml' }, head + text)
 const found = async (text: string) =>
-  openFindings(lintStudy(await read(text), nowhere)).map(({ code, line, column }) => `${line}:${column} ${code}`)
+  openFindings(lintVariant(await read(text), nowhere)).map(({ code, line, column }) => `${line}:${column} ${code}`)
 
 describe('lint', () => {
   it('has nothing to say of a sound study', async () => {
@@ -93,7 +93,7 @@ describe('lint', () => {
     const study = await read(
       'run: { warmUp: 500s, horizon: 5500s, replications: 4 }\naccept: { few-replications: a quick look }\n',
     )
-    const findings = lintStudy(study, nowhere)
+    const findings = lintVariant(study, nowhere)
     expect(findings.map(({ code, accepted }) => [code, accepted])).toEqual([['few-replications', 'a quick look']])
     expect(openFindings(findings)).toEqual([])
   })
@@ -188,7 +188,7 @@ vary: { jobs.consumers: [1, 10] }
 run: { warmUp: 10s, horizon: 60s, replications: 5 }
 `,
     )
-    const before = openFindings(lintStudy(shop, nowhere)).map(({ code, line, text }) => [line, code, text])
+    const before = openFindings(lintVariant(shop, nowhere)).map(({ code, line, text }) => [line, code, text])
     expect(before).toEqual([
       [
         5,

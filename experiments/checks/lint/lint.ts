@@ -31,7 +31,7 @@ import type { OverloadedPart } from '../../run/sweep/overloaded-parts.ts'
 import type { LintRule, LintSubject, Severity, StudyResults } from './rule.ts'
 import { runRules, unusedControl } from './run-rules.ts'
 import { cpuUnit, overloadedPart } from './system-rules.ts'
-import type { VariantStudy } from '../../study/variants/read-variants.ts'
+import { plainStudyOf, type ResolvedStudy } from '../../study/resolved.ts'
 import { withoutLevels } from '../../../analysis/levels.ts'
 
 /**
@@ -74,25 +74,14 @@ export interface Finding {
  * @returns what was found, from the top of the file down; accepted findings are among them
  * @throws {AnalysisError} when there are results that cannot be read
  */
-export function lintStudy(study: Study | VariantStudy, resultsFolder: string): Finding[] {
-  if ('variants' in study) return lintVariants(study, resultsFolder)
-  const { accept = {} } = study.content
-  const findings = findingsBy(lintRules, { study, results: readResults(study, resultsFolder) })
-  const codes = lintRules.map(({ code }) => code)
-  for (const code of Object.keys(accept)) {
-    if (codes.includes(code)) continue
-    const text = `"accept" names an unknown rule, "${code}".${didYouMean(code, codes)} Rules: ${codes.join(', ')}.`
-    const why = 'An "accept" entry for a rule that does not exist suppresses nothing.'
-    findings.push(finding(study, { code: 'unknown-rule', severity: 'error', why }, ['accept', code], text))
-  }
-  return findings.sort((a, b) => a.line - b.line || a.column - b.column)
-}
-
-/** Each variant by itself, and the charts of the study. What is found in several variants is said once. */
-function lintVariants({ variants, description, points, source }: VariantStudy, resultsFolder: string): Finding[] {
+export function lintStudy(resolved: ResolvedStudy, resultsFolder: string): Finding[] {
+  const plain = plainStudyOf(resolved)
+  if (plain !== undefined) return lintVariant(plain, resultsFolder)
+  const { variants, description, points, source } = resolved
   const each = variants.flatMap(({ name, folder, study }) =>
-    lintStudy(study, join(resultsFolder, folder)).map((found) => ({ name, found })),
+    lintVariant(study, join(resultsFolder, folder)).map((found) => ({ name, found })),
   )
+  // A finding of several variants is reported once.
   const once = [...Map.groupBy(each, ({ found }) => JSON.stringify(found)).values()].map((same) => {
     const { found } = same[0]!
     return same.length === variants.length
@@ -104,6 +93,20 @@ function lintVariants({ variants, description, points, source }: VariantStudy, r
     results: undefined,
   })
   return [...once, ...ofCharts].sort((a, b) => a.line - b.line || a.column - b.column)
+}
+
+/** Like `lintStudy`, for one variant or a plain study. */
+export function lintVariant(study: Study, resultsFolder: string): Finding[] {
+  const { accept = {} } = study.content
+  const findings = findingsBy(lintRules, { study, results: readResults(study, resultsFolder) })
+  const codes = lintRules.map(({ code }) => code)
+  for (const code of Object.keys(accept)) {
+    if (codes.includes(code)) continue
+    const text = `"accept" names an unknown rule, "${code}".${didYouMean(code, codes)} Rules: ${codes.join(', ')}.`
+    const why = 'An "accept" entry for a rule that does not exist suppresses nothing.'
+    findings.push(finding(study, { code: 'unknown-rule', severity: 'error', why }, ['accept', code], text))
+  }
+  return findings.sort((a, b) => a.line - b.line || a.column - b.column)
 }
 
 /**

@@ -3,7 +3,7 @@ import model from '../../../models/queueing/mmc/model.ts'
 import { takeFiles } from '../../../models/framework/parameters/data/input-texts.ts'
 import { studyOfRun } from '../../study/run-settings/single-run.ts'
 import { parseStudy } from '../../study/files/load-study.ts'
-import { lintStudy } from './lint.ts'
+import { lintVariant } from './lint.ts'
 import { loadLengthInRun } from './load-length.ts'
 
 // Values of parameters as they are once a file has been read.
@@ -34,7 +34,7 @@ it.each([
 it('warns if a stated horizon cuts off a fault whose length is varied', async () => {
   const found = async (keys: object) => {
     const content = { model: 'rpc/retries', title: 'Test', run: { warmUp: '0s', horizon: '30s' }, ...keys }
-    return lintStudy(await parseStudy({ name: 'test', file: 'test.yaml' }, JSON.stringify(content)), 'no-results')
+    return lintVariant(await parseStudy({ name: 'test', file: 'test.yaml' }, JSON.stringify(content)), 'no-results')
       .filter(({ code }) => code === 'load-length')
       .map(({ text }) => text)
   }

@@ -5,7 +5,6 @@ import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { bundledStudies } from '../../study/files/bundled.ts'
 import { loadWholeStudy } from '../../study/files/load-study.ts'
 import { missedTheory, theoryVerdict } from './missed-theory.ts'
-import { studiesIn } from '../../study/variants/read-variants.ts'
 
 const summaries = bundledStudies()
   .map(({ name }) => ({ name, file: join(import.meta.dirname, '../../../results/published', name, 'summary.csv') }))
@@ -16,7 +15,7 @@ it('published estimates meet their closed form, or their study says why not', as
   const missed = summaries.filter(({ file }) => missedTheory(readSummary(file)).length > 0)
   const studies = await Promise.all(missed.map(({ name }) => loadWholeStudy(name)))
   const without = studies
-    .flatMap(studiesIn)
+    .flatMap(({ variants }) => variants)
     .map(({ study }) => study)
     .filter(({ content }) => content.accept?.['missed-theory'] === undefined)
   expect(without.map(({ file }) => file)).toEqual([])

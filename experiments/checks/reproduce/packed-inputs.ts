@@ -10,19 +10,18 @@ import { hiddenIn, isHidden } from '../../inputs/hidden-values.ts'
 import { inputsFolder, savedProgram } from '../../run/store/input-files.ts'
 import { privateInputsOf } from '../../run/store/private-inputs.ts'
 import { isLevel, type PrivateItem, type Sharing } from '../../run/store/sharing.ts'
-import type { Study } from '../../study/study.ts'
-import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../study/resolved.ts'
 
 const valuesOf = (items: readonly PrivateItem[]): string[] => items.flatMap(({ input }) => input?.value ?? [])
 
 /** @param place of the study's results in the pack */
 export function packedInputs(
-  whole: Study | VariantStudy,
+  whole: ResolvedStudy,
   place: string,
   sharing: Sharing,
 ): Pick<PackedStudy, 'withheld' | 'set'> & { readonly files: Files } {
   const included = valuesOf(sharing.included).filter(isHidden)
-  const files = studiesIn(whole).flatMap(({ study, folder }) =>
+  const files = whole.variants.flatMap(({ study, folder }) =>
     privateInputsOf(study.points, study.model.program)
       .filter(({ value }) => included.includes(value))
       .map(({ value }) => [posix.join(place, folder, inputsFolder, value), strToU8(textOfValue(value)!)] as const),
@@ -35,8 +34,8 @@ export function packedInputs(
 }
 
 /** @throws if the results of a study lack one of its hidden values: an earlier release has saved the value itself, or a weak hash */
-export function refuseOpenValues(whole: Study | VariantStudy, results: string): void {
-  for (const { study, folder } of studiesIn(whole)) {
+export function refuseOpenValues(whole: ResolvedStudy, results: string): void {
+  for (const { study, folder } of whole.variants) {
     const { model, points } = study
     const place = join(results, folder)
     const hidden = hiddenIn(`${programText(model.program)} ${JSON.stringify(points[0])}`)

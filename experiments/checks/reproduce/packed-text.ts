@@ -6,13 +6,12 @@ import { sourcesOfCode } from '../../../models/framework/parameters/programs.ts'
 import { hide, inTheOpen } from '../../inputs/hidden-values.ts'
 import { studyRows } from '../../inputs/table/study-table.ts'
 import { isUnusedDefault, type PrivateItem, type Sharing } from '../../run/store/sharing.ts'
-import type { Study } from '../../study/study.ts'
 import { withVariables, type WrittenVariable } from '../../study/text/shared-text.ts'
-import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../study/resolved.ts'
 
 /** A study in YAML. If it has boxes of code, it loses its comments too, where an earlier password may be kept. */
-export function packedStudy(text: string, whole: Study | VariantStudy, { included, withheld }: Sharing): string {
-  const studies = studiesIn(whole).map(({ study }) => study)
+export function packedStudy(text: string, whole: ResolvedStudy, { included, withheld }: Sharing): string {
+  const studies = whole.variants.map(({ study }) => study)
   if (studies.every(({ model }) => sourcesOfCode(model.program) === undefined)) return text
   const factors = studies.flatMap(({ description }) => description.factors)
   const packedValue = ({ name, parameter, value: written }: WrittenVariable): PlainValue => {

@@ -16,7 +16,7 @@ import { packedDesign, packedManifest, packedStudy } from './packed-text.ts'
 import { describeExtracts, type UsedData, usedData } from './used-data.ts'
 import { isModule } from '../../study/files/module.ts'
 import type { Study } from '../../study/study.ts'
-import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../study/resolved.ts'
 import { folderOfStudy, originOf } from '../../study/files/saved-study.ts'
 import { isOlderOrigin } from '../../../analysis/upgrade/study.ts'
 import { studyText } from '../../study/text/study-text.ts'
@@ -26,7 +26,7 @@ import { studyText } from '../../study/text/study-text.ts'
  * their positions relative to each other.
  */
 export interface StudySources {
-  readonly study: Study | VariantStudy
+  readonly study: ResolvedStudy
   /** The folder on this machine that the top of the pack stands for. */
   readonly root: string
   /** Path of the study file in the pack. */
@@ -43,7 +43,7 @@ export interface StudySources {
 
 /** A study that has been read for a pack, before the user has said what else may go into it. */
 export interface StudyToShare {
-  readonly study: Study | VariantStudy
+  readonly study: ResolvedStudy
   readonly items: readonly PrivateItem[]
   sources(sharing: Sharing): StudySources
 }
@@ -80,7 +80,7 @@ export async function studyToShare(given: string, set: Settings = {}): Promise<S
     : stored
   const all = new Set([...read, ...ofModule, ...data.whole])
   const others = [...all].sort().filter((file) => file !== studyFile && existsSync(file))
-  const designs = studiesIn(study).flatMap(designFileOf)
+  const designs = study.variants.flatMap(designFileOf)
   const modules = [...ofModule].filter((file) => !isUserData(file))
   const items = [
     ...privateItemsOf(study).map((item) => heldInModules(item, modules)),
@@ -178,8 +178,8 @@ export interface Surroundings extends Pick<StudySources, 'files' | 'contents'> {
 }
 
 /** The source of a model and the versions of packages, as far as they are here. */
-export function surroundingsOf(...packed: readonly (Study | VariantStudy)[]): Surroundings {
-  const studies = packed.flatMap((study) => studiesIn(study)).map((variant) => variant.study)
+export function surroundingsOf(...packed: readonly ResolvedStudy[]): Surroundings {
+  const studies = packed.flatMap((study) => study.variants).map((variant) => variant.study)
   // The user's project comes last, so that its package.json counts.
   const all = studies.sort((a, b) => Number('program' in a.model) - Number('program' in b.model)).map(aroundModel)
   const contents = [...new Map(all.flatMap((one) => one.contents))]

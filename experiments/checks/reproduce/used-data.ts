@@ -9,15 +9,14 @@ import type { FileReader, SitesInput } from '../../../models/framework/parameter
 import { matchingPaths } from '../../inputs/measurements/files/matching-paths.ts'
 import { type ColumnExtract, extractOf, type Extracts, withExtracts } from '../../study/files/extracts.ts'
 import { onDisk } from '../../study/files/library.ts'
-import { type OpenedStudy, readWhole } from '../../study/files/load-study.ts'
 import { folderOfStudy } from '../../study/files/saved-study.ts'
 import type { TextReader } from '../../study/input-reader.ts'
-import type { Study } from '../../study/study.ts'
-import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../study/resolved.ts'
+import { type OpenedStudy, resolveStudy } from '../../study/resolve.ts'
 
 /** A study, and what it uses of its data files. */
 export interface UsedData {
-  readonly study: Study | VariantStudy
+  readonly study: ResolvedStudy
   /** Undefined if it reads no column and no network. */
   readonly extracts: Extracts | undefined
   /** Absolute paths of the files that it uses whole, such as a design. */
@@ -33,8 +32,8 @@ interface Answers extends Extracts {
 export async function usedData(opened: OpenedStudy, set: Settings): Promise<UsedData> {
   const folder = folderOfStudy(opened.source.file)
   const disk = onDisk(folder).readText
-  const readWith = (readText: TextReader): Promise<Study | VariantStudy> =>
-    readWhole({ ...opened, library: { ...opened.library, readText } }, set)
+  const readWith = (readText: TextReader): Promise<ResolvedStudy> =>
+    resolveStudy({ ...opened, library: { ...opened.library, readText } }, set)
   const [recorder, recorded] = recording(disk)
   const study = await readWith(recorder)
   const suffices = async (answers: Answers): Promise<boolean> => {
@@ -53,8 +52,8 @@ export async function usedData(opened: OpenedStudy, set: Settings): Promise<Used
   return { study, extracts: hasExtracts ? extracts : undefined, whole: files }
 }
 
-const identityOf = (study: Study | VariantStudy): string =>
-  JSON.stringify(studiesIn(study).map(({ study: { model, points } }) => [model.program, points]))
+const identityOf = (study: ResolvedStudy): string =>
+  JSON.stringify(study.variants.map(({ study: { model, points } }) => [model.program, points]))
 
 function recording(disk: TextReader): [TextReader, () => Answers] {
   const columns = new Map<string, ColumnExtract>()

@@ -3,11 +3,10 @@ import { noSuchMetric, percentileAdvice } from '../../../models/framework/metric
 import { parseQuantity } from '../../../models/framework/values/quantity.ts'
 import { didYouMean } from '../../../models/framework/values/suggest.ts'
 import { pointsOf } from '../../study/design/plan.ts'
-import type { Study } from '../../study/study.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import { type BestSearch, firstOfBest } from './until-best.ts'
 import { directionOf } from '../../../analysis/metric-kind.ts'
-import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../study/resolved.ts'
 import { joinedPoint, metricsAt, namesOf } from '../../../analysis/variants.ts'
 import { needsOneValue } from '../../../models/framework/metrics/levels.ts'
 
@@ -28,7 +27,7 @@ export interface BestWords {
  * @throws in one sentence, for what cannot be asked of it
  */
 export function bestSearch(
-  study: Study | VariantStudy,
+  study: ResolvedStudy,
   { metric: name, within, extreme, confidence, atMost }: BestWords,
 ): BestSearch {
   const { description, model, points } = study
@@ -58,7 +57,7 @@ export function bestSearch(
   const lacking = description.variants?.find((variant) => variant.study.metrics.every((one) => one.name !== name))
   if (lacking !== undefined)
     throw new Error(`--metric ${name}: variant "${lacking.name}" has no such metric. Define it under its "metrics".`)
-  const forms = studiesIn(study).flatMap(({ study: own }, i) => {
+  const forms = study.variants.flatMap(({ study: own }, i) => {
     const variant = description.variants?.[i]
     return applicableTheory(own.description, theoryValues(own.model, pointsOf(own)))
       .filter((one) => (variant ? namesOf(variant, one.metric) : [one.metric]).includes(name))

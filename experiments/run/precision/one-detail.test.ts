@@ -6,7 +6,6 @@ import { readRecords } from '../../../analysis/csv/files/read-tables.ts'
 import { readManifest } from '../../../analysis/manifest.ts'
 import { loadWholeStudy, parseStudy } from '../../study/files/load-study.ts'
 import type { Study } from '../../study/study.ts'
-import type { VariantStudy } from '../../study/variants/read-variants.ts'
 import { runSpec } from '../executor/run-spec.ts'
 import { serialExecutor } from '../executor/serial.ts'
 import { runsOfRows } from '../store/recorded-runs.ts'
@@ -111,7 +110,7 @@ describe('variants', () => {
     const file = join(root, 'variants.yaml')
     writeFileSync(file, text('auto').replace(/vary: .*/, variants))
     const common = { out: join(root, folder), executor: serialExecutor(), command: 'test', ...more }
-    return sweepVariants((await loadWholeStudy(file)) as VariantStudy, {
+    return sweepVariants(await loadWholeStudy(file), {
       ...common,
       sweepOne: (variant, where) => sweep(variant.study, { ...common, ...where }),
     })

@@ -12,6 +12,7 @@ import { observeLongRun, observeStart, welchRows } from './observe-warm-up.ts'
 import { extendedStudy } from './files/extend.ts'
 import { type AllocatedStudy, samplerOf } from './sampler.ts'
 import { withSpending } from './files/allocation.ts'
+import { asResolved } from '../../study/resolved.ts'
 
 let root: string
 beforeAll(() => {
@@ -68,7 +69,7 @@ describe('a study that lets its warm-up be found', () => {
 
 describe('a budget', () => {
   it('is spent where the estimate is least certain, and can be repeated to the byte without a clock', async () => {
-    const of = withSpending(await study('warmUp: 50, replications: 4'), { budget: 120 }) as Study
+    const of = withSpending(asResolved(await study('warmUp: 50, replications: 4')), { budget: 120 }).variants[0]!.study
     // A clock that moves by ten seconds at each look.
     let now = 0
     await go(
@@ -76,7 +77,7 @@ describe('a budget', () => {
       'budget',
       samplerOf(of, () => (now += 10_000)),
     )
-    await go(withSpending(of, { allocation: join(root, 'budget') }) as Study, 'repeated')
+    await go(withSpending(asResolved(of), { allocation: join(root, 'budget') }).variants[0]!.study, 'repeated')
     expect(lines('repeated')).toEqual(lines('budget'))
     const counts = Object.values(JSON.parse(readFileSync(join(root, 'budget', 'allocation.json'), 'utf8')) as object)
     expect(counts.reduce((a, b) => a + b, 0)).toBe(lines('budget').length)
@@ -84,7 +85,7 @@ describe('a budget', () => {
   })
 
   it('is told from a file that is something else', async () => {
-    const of = await study('warmUp: 50, replications: 4')
+    const of = asResolved(await study('warmUp: 50, replications: 4'))
     const file = join(root, 'other.json')
     expect(() => withSpending(of, { allocation: file })).toThrow('cannot be read')
     writeFileSync(file, '{"a": "many"}')

@@ -85,7 +85,7 @@ function judgedRows(
   confidence: number,
 ): SummaryRow[] {
   const judged = new Set([
-    ...(description.gated ?? mainMetricsOf(model)),
+    ...(description.gated ?? judgedMetricsOf(model)),
     ...chartedMetrics(description, description.charts),
   ])
   const described = withLevels({ ...description, confidence }, runs)
@@ -95,8 +95,8 @@ function judgedRows(
   )
 }
 
-/** What a one-line sweep of a model judges or draws. */
-function mainMetricsOf({ metrics, mainMetrics = [], seenByClients = Object.keys(metrics) }: Model): string[] {
+/** The metrics of a model that decide whether its runs are long enough, if no study names them. */
+function judgedMetricsOf({ metrics, mainMetrics = [], seenByClients = Object.keys(metrics) }: Model): string[] {
   return [...mainMetrics, ...seenByClients.filter((name) => directionOf(metrics[name]!) !== undefined)]
 }
 

@@ -13,7 +13,7 @@ import { hiddenIn, isHidden, variableIn, variableOf } from '../../inputs/hidden-
 import { dataFilesIn } from '../../inputs/user-model/compiled-data.ts'
 import { folderOfStudy } from '../../study/files/saved-study.ts'
 import type { Study } from '../../study/study.ts'
-import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../study/resolved.ts'
 import { type PrivateInput, privateInputsOf } from './private-inputs.ts'
 
 /** A variable or a file that leaves only if the user names it. One name may have several entries. */
@@ -49,8 +49,8 @@ export function fileItem(file: string): PrivateItem {
 }
 
 /** The private items of the runs of a study. */
-export function privateItemsOf(whole: Study | VariantStudy): PrivateItem[] {
-  return studiesIn(whole).flatMap(({ study }) => {
+export function privateItemsOf(whole: ResolvedStudy): PrivateItem[] {
+  return whole.variants.flatMap(({ study }) => {
     const inputs = privateInputsOf(study.points, study.model.program)
     const ofRuns = inputs.map((input): PrivateItem => {
       if (input.path === undefined) return { ...variableItem(input.value), input }

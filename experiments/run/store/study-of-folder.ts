@@ -19,7 +19,7 @@ import { loadWholeStudy } from '../../study/files/load-study.ts'
 import type { Study } from '../../study/study.ts'
 import { JournalFile } from './journal-file.ts'
 import { Journal, journalFiles } from './journal.ts'
-import type { VariantStudy } from '../../study/variants/read-variants.ts'
+import { asResolved, plainStudyOf, type ResolvedStudy } from '../../study/resolved.ts'
 import { variantsFolder } from '../../../analysis/variants.ts'
 import { withoutLevels } from '../../../analysis/levels.ts'
 import { folderOfResults } from '../../study/files/saved-study.ts'
@@ -34,7 +34,7 @@ export async function studyOfFolder(
   given: string,
   folder: string | undefined,
   parts?: readonly string[],
-): Promise<{ study: Study | VariantStudy; out: string }> {
+): Promise<{ study: ResolvedStudy; out: string }> {
   const out = folder ?? folderOfResults(findStudy(given))
   const settings = [out, ...(parts ?? [])]
     .flatMap((one) => [one, ...resultsFolders(join(one, variantsFolder))])
@@ -66,20 +66,23 @@ function settingsOf(folder: string, isMerging: boolean): Settings[] {
  *   that a chart names: a chart adds them to its study, and reports itself that they are missing.
  */
 export function changesSince(
-  asked: Study | VariantStudy,
+  resolved: ResolvedStudy,
   folder: string,
   isPacked = false,
-  charts = asked.description.charts,
+  charts = resolved.description.charts,
 ): string[] {
   const manifest = readManifest(folder)
   const { study: stored } = manifest
   const saved = { ...stored, metrics: withoutLevels(stored.metrics) }
   const foldersOf = ({ variants = [] }: StudyDescription): string => variants.map((one) => one.folder).join()
-  if (foldersOf(asked.description) !== foldersOf(saved)) return ['variants']
-  if ('variants' in asked)
-    return [
-      ...new Set(asked.variants.flatMap((one) => changesSince(one.study, join(folder, one.folder), isPacked, charts))),
-    ]
+  if (foldersOf(resolved.description) !== foldersOf(saved)) return ['variants']
+  const asked = plainStudyOf(resolved)
+  if (asked === undefined) {
+    const changes = resolved.variants.flatMap((variant) =>
+      changesSince(asResolved(variant.study), join(folder, variant.folder), isPacked, charts),
+    )
+    return [...new Set(changes)]
+  }
   const { metrics } = asked.description
   const named = charts.flatMap(({ kind, x, y = [], z = [] }) => (kind === 'map' ? mapMetric : [x, y, z].flat()))
   const drawn = named.map((name) => percentileOf(metrics, name) ?? name)
@@ -160,7 +163,7 @@ const contentsOfFile = (file: string): string => `contents of ${file}`
  */
 export function editsSince(asked: Study, folder: string, withCode: boolean): string[] {
   const files = [...changedInputs(asked, readManifest(folder)), ...(withCode ? changedCode(asked, folder) : [])]
-  const changed = changesSince(asked, folder)
+  const changed = changesSince(asResolved(asked), folder)
   return files.map(contentsOfFile).filter((change) => changed.includes(change))
 }
 

@@ -15,14 +15,13 @@ import { AnalysisError } from '../../../analysis/errors.ts'
 import { fromJson, toJson } from '../../../analysis/json.ts'
 import { listedFiles, readManifest, writeManifest } from '../../../analysis/manifest.ts'
 import { pointsOf } from '../../study/design/plan.ts'
-import type { Study } from '../../study/study.ts'
 import { withSavedSketches } from '../store/saved-runs.ts'
 import { changesSince } from '../store/study-of-folder.ts'
 import { distributionsOf, theoryRows } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
 import { saveNetworks } from './save-networks.ts'
 import { metricsAt } from '../../../analysis/variants.ts'
-import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
+import { plainStudyOf, type ResolvedStudy } from '../../study/resolved.ts'
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { joinedTheory } from './joined-findings.ts'
 import { studyByKey } from '../../../analysis/chart/by-key.ts'
@@ -38,7 +37,7 @@ const areEqual = (a: object, b: object): boolean => isDeepStrictEqual(fromJson(t
  * @returns the ids of the charts and figures that are new or have changed
  * @throws AnalysisError for a chart that needs a factor or metric which the results lack
  */
-export async function adoptCharts(study: Study | VariantStudy, folder: string, into = folder): Promise<string[]> {
+export async function adoptCharts(study: ResolvedStudy, folder: string, into = folder): Promise<string[]> {
   const before = readManifest(folder)
   const { charts, figures } = study.description
   const { figures: earlier, ...rest } = before.study
@@ -55,8 +54,9 @@ export async function adoptCharts(study: Study | VariantStudy, folder: string, i
     .find(Boolean)
   if (problem !== undefined) throw new AnalysisError(`${problem} Sweep the study again: its saved runs are reused.`)
   const manifest = { ...before, study: description, charts: charts.map(listedFiles) }
-  if (isSameStudy && !('variants' in study)) {
-    const { points } = await measuredOfSweep(study, folder)
+  const plain = plainStudyOf(study)
+  if (isSameStudy && plain !== undefined) {
+    const { points } = await measuredOfSweep(plain, folder)
     if (points.length > 0) storeAsRead(into)
     saveMeasurements(into, description, points)
   }
@@ -68,7 +68,7 @@ export async function adoptCharts(study: Study | VariantStudy, folder: string, i
     saveNetworks(
       into,
       { description, runs: mapped },
-      studiesIn(study).map((one) => one.study),
+      study.variants.map((one) => one.study),
     )
   const isReworded = !areEqual([wording ?? {}], [rest.wording ?? {}])
   if (!isReworded && areEqual([charts, figures ?? []], [rest.charts, earlier ?? []])) return areMapsNew ? maps : []
@@ -95,16 +95,17 @@ const runsIn = (folder: string, description: StudyDescription): RunRecord[] =>
  * @param study that of the results; without it, the closed forms stay as they are
  */
 export function writeChartTables(
-  study: Study | VariantStudy | undefined,
+  study: ResolvedStudy | undefined,
   description: StudyDescription,
   folder: string,
   into: string,
 ): void {
   if (study !== undefined) {
+    const plain = plainStudyOf(study)
     const theory =
-      'variants' in study
+      plain === undefined
         ? joinedTheory({ ...study, description: { ...study.description, charts: description.charts } })
-        : theoryRows(study.model, description, pointsOf(study))
+        : theoryRows(plain.model, description, pointsOf(plain))
     writeOrDelete(join(into, 'theory.csv'), theory.length > 0 ? theoryText(description, theory) : undefined)
   }
   const runs = withSavedSketches(folder, description, runsIn(folder, description))

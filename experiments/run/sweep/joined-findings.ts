@@ -1,4 +1,4 @@
-/** The findings of a study with variants, from those of each. It touches no file. */
+/** The findings of a study, joined from the findings of its variants. It touches no file. */
 import { yNames } from '../../../analysis/chart/check-chart.ts'
 import type { TheoryRow } from '../../../analysis/csv/theory.ts'
 import type { StudyDescription } from '../../../analysis/record.ts'
@@ -12,15 +12,16 @@ import {
   namesOf,
 } from '../../../analysis/variants.ts'
 import { pointsOf } from '../../study/design/plan.ts'
-import type { VariantStudy } from '../../study/variants/read-variants.ts'
+import { plainStudyOf, type ResolvedStudy } from '../../study/resolved.ts'
 import { type Findings, theoryRows } from './findings.ts'
 import { shownMetrics } from '../../../analysis/chart/by-key.ts'
 
 /** @param found in the order of the variants */
-export function joinedFindings(study: VariantStudy, found: readonly Findings[]): Findings {
+export function joinedFindings(study: ResolvedStudy, found: readonly Findings[]): Findings {
+  if (plainStudyOf(study) !== undefined) return found[0]!
   const variants = study.variants.map((variant, i) => ({ ...variant, study: found[i]!.description }))
-  const plain = joinedDescription(study.description, variants)
-  const description = { ...plain, ...ofPoints(plain, found) }
+  const joined = joinedDescription(study.description, variants)
+  const description = { ...joined, ...ofPoints(joined, found) }
   const series = variants.flatMap((variant, i) =>
     (found[i]!.series ?? []).map((row) => {
       const where = { point: joinedPoint(variant, row.point), factors: joinedLevels(description, variant, row.factors) }
@@ -57,7 +58,7 @@ function ofPoints({ variants = [] }: StudyDescription, found: readonly Findings[
 }
 
 /** The rows of `theory.csv`. Each variant is asked for the metrics that the charts show under their common names. */
-export function joinedTheory({ description, variants }: VariantStudy): TheoryRow[] {
+export function joinedTheory({ description, variants }: ResolvedStudy): TheoryRow[] {
   return variants.flatMap(({ study }, i) => {
     const variant = description.variants![i]!
     const variantMetrics = variant.study.metrics.map(({ name }) => name)

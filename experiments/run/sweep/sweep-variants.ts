@@ -11,7 +11,7 @@ import { clashesIn, joinedPoint, joinedRows, variantsFolder } from '../../../ana
 import { hashOfSummary } from '../../../analysis/write-guard.ts'
 import { formulaRows } from '../../study/design/formulas.ts'
 import { planSettings, pointsOf, specOf } from '../../study/design/plan.ts'
-import type { StudyVariant, VariantStudy } from '../../study/variants/read-variants.ts'
+import { plainStudyOf, type ResolvedStudy, type StudyVariant } from '../../study/resolved.ts'
 import { writeAllocation } from '../precision/files/allocation.ts'
 import { eachAtOneDetail } from '../precision/one-detail.ts'
 import type { AllocatedStudy } from '../precision/sampler.ts'
@@ -23,8 +23,9 @@ import { withoutConstantCharts } from './automatic-charts.ts'
 import type { Findings } from './findings.ts'
 import { joinedFindings } from './joined-findings.ts'
 import { saveNetworks } from './save-networks.ts'
-import { type SweepOptions, type SweepResult, type WriteOptions, writeResults } from './sweep.ts'
+import { mergeParts, type SweepOptions, type SweepResult } from './sweep.ts'
 import { readManifest } from '../../../analysis/manifest.ts'
+import { type WriteOptions, writeResults } from './write-results.ts'
 
 type Variants = readonly StudyVariant<AllocatedStudy>[]
 
@@ -43,7 +44,7 @@ export interface VariantOptions extends Pick<
 
 /** @throws when the folder cannot be used */
 export async function sweepVariants(
-  study: VariantStudy<AllocatedStudy>,
+  study: ResolvedStudy<AllocatedStudy>,
   options: VariantOptions,
 ): Promise<SweepResult> {
   const { out, fresh = false, shard } = options
@@ -80,6 +81,21 @@ export async function sweepVariants(
   }
 }
 
+/** Writes the results of a study from the runs that its shards have saved in `out` and in the folders of `reuse`. */
+export function mergeShards(
+  study: ResolvedStudy,
+  options: Pick<SweepOptions, 'out' | 'command'> & { readonly reuse: readonly string[] },
+): Promise<SweepResult> {
+  const plain = plainStudyOf(study)
+  if (plain !== undefined) return mergeParts(plain, options)
+  const sweepOne: VariantOptions['sweepOne'] = (variant, where) => {
+    // A merge accepts any code, so a variant must see only its own runs: another variant may have the same ids.
+    const reuse = options.reuse.map((folder) => `${folder}/${variant.folder}`)
+    return mergeParts(variant.study, { ...options, ...where, reuse })
+  }
+  return sweepVariants(study, { ...options, sweepOne })
+}
+
 function sweepEach(variants: Variants, { out, reuse = [], sweepOne }: VariantOptions): Promise<SweepResult[]> {
   const sweepAt = (index: number, leastDetail: SweepOptions['leastDetail']): Promise<SweepResult> => {
     const variant = variants[index]!
@@ -91,7 +107,7 @@ function sweepEach(variants: Variants, { out, reuse = [], sweepOne }: VariantOpt
 }
 
 /** The outcome before anything is joined. A variant that has not begun counts with its planned runs. */
-function countsOf({ description, variants }: VariantStudy, each: readonly SweepResult[], out: string): SweepResult {
+function countsOf({ description, variants }: ResolvedStudy, each: readonly SweepResult[], out: string): SweepResult {
   const sum = (key: 'points' | 'total' | 'reused' | 'missing' | 'left' | 'saved'): number =>
     each.reduce((all, one) => all + one[key], 0)
   const later = variants

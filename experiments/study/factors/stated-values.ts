@@ -7,7 +7,7 @@ import type { Study } from '../study.ts'
 import { placeInSystem } from '../system/part-values.ts'
 import { Place } from '../text/place.ts'
 import { type StudyError, together } from '../text/study-error.ts'
-import type { VariantStudy } from '../variants/read-variants.ts'
+import type { ResolvedStudy } from '../resolved.ts'
 import { isBare, missingUnits } from './missing-units.ts'
 
 /** Where a study says something of a parameter, or of a part of its system. */
@@ -44,8 +44,8 @@ function isMistake({ name, isDefault, cause, trait }: Idle, options: readonly st
  * @param options names that the command line gives
  * @throws {StudyError} if one has no effect at all of them
  */
-export function refuseIdle(whole: Study | VariantStudy, options: readonly string[] = []): void {
-  const each = ('variants' in whole ? whole.variants.map(({ study }) => study) : [whole]).map((study) => {
+export function refuseIdle(whole: ResolvedStudy, options: readonly string[] = []): void {
+  const each = whole.variants.map(({ study }) => {
     const stated = statedIn(study)
     return { study, idle: idleSettings(study.model, study.points, (name) => stated.includes(name)) }
   })
@@ -64,9 +64,9 @@ export function refuseIdle(whole: Study | VariantStudy, options: readonly string
 }
 
 /** @throws {StudyError} for a time or a bandwidth without a unit that is implausible in the base unit */
-export function refuseMissingUnits(whole: Study | VariantStudy): void {
+export function refuseMissingUnits(...studies: readonly Study[]): void {
   refuse(
-    ('variants' in whole ? whole.variants.map(({ study }) => study) : [whole]).flatMap((study) =>
+    studies.flatMap((study) =>
       missingUnits(study, (name) => barePathOf(study, name) !== undefined).map(({ name, text }) =>
         study.source.error(barePathOf(study, name)!, text),
       ),
@@ -78,8 +78,8 @@ export function refuseMissingUnits(whole: Study | VariantStudy): void {
  * Both checks for a study of which every design point is about to run.
  * @param options names that the command line gives
  */
-export function refuseMistakesOfStudy(whole: Study | VariantStudy, options: readonly string[] = []): void {
-  refuseMissingUnits(whole)
+export function refuseMistakesOfStudy(whole: ResolvedStudy, options: readonly string[] = []): void {
+  refuseMissingUnits(...whole.variants.map(({ study }) => study))
   refuseIdle(whole, options)
 }
 

@@ -1,29 +1,26 @@
 /**
  * The part of studies that needs Node. `bundled.ts` finds a study by name or path, `module.ts` imports one written in
- * TypeScript or JavaScript, and `library.ts` finds the models and files that it names. `../study.ts` does the checking.
+ * TypeScript or JavaScript, and `library.ts` finds the models and files that it names. `../resolve.ts` does the checking.
  * `named-model.ts` serves commands that take either a model or a study. `varied-study.ts` writes the study of
  * `sweep --vary`, and `saved-study.ts` keeps it with its results.
  * @module
  */
-import { dirname, join, resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import type { Settings } from '../../../analysis/command-line.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
-import { withHiddenVariables } from '../../inputs/hidden-values.ts'
-import { readStudy, type Study, type StudyLibrary } from '../study.ts'
+import { readStudy, type Study } from '../study.ts'
 import { type StudySource, StudyText } from '../text/text.ts'
-import { withSettings } from '../text/with-settings.ts'
 import { findStudy, type StudyFile } from './bundled.ts'
 import { onDisk, readTextFile } from './library.ts'
 import { isModule, readModule } from './module.ts'
-import { folderOfStudy, originOf, savedStudyName, type StudyToSave } from './saved-study.ts'
+import { folderOfStudy, originOf } from './saved-study.ts'
 import { StudyError } from '../text/study-error.ts'
-import { chosenVariant, hasVariants } from '../variants/overlay.ts'
-import type { VariantStudy } from '../variants/read-variants.ts'
+import { chosenVariant } from '../variants/overlay.ts'
+import type { ResolvedStudy } from '../resolved.ts'
 import { contentOfSaved } from '../../../analysis/upgrade/study.ts'
 import { studiesRoot } from '../../../models/framework/package-root.ts'
-import { missesScenario, withoutWindow } from '../run-settings/default-windows.ts'
-import type { StudyContent } from '../schema/schema.ts'
 import { changedSource } from '../text/place.ts'
+import { type OpenedStudy, readWithSettings, resolveStudy } from '../resolve.ts'
 
 /**
  * Reads a study by the path of its file (YAML, or a module whose default export is made by `defineStudy`) or by the name
@@ -32,37 +29,12 @@ import { changedSource } from '../text/place.ts'
  * @throws {StudyError} for a problem in the file, with its place, or in a setting
  */
 export async function loadStudy(nameOrFile: string, set: Settings = {}): Promise<Study> {
-  return readOne(await openStudy(nameOrFile), set)
-}
-
-async function readOne({ name, source, library }: OpenedStudy, set: Settings): Promise<Study> {
-  if (Object.keys(set).length === 0) return readStudy(name, source, library)
-  const read = (from: StudySource): Promise<Study> =>
-    readStudy(name, withSettings(...chosenVariant(from, set)), library)
-  let study = await read(source)
-  // The window of a bundled study is not the user's, so it gives way to a scenario that the user has set.
-  const isBundled = resolve(source.file).startsWith(studiesRoot) && !hasVariants(source)
-  if (isBundled && missesScenario(study) && !missesScenario(await readStudy(name, source, library))) {
-    const content = source.content as StudyContent
-    study = await read(changedSource(source, { content: { ...content, run: withoutWindow(content, study) } }))
-  }
-  return { ...study, description: { ...study.description, set: withHiddenVariables(set) } }
+  return readWithSettings(await openStudy(nameOrFile), set)
 }
 
 /** Like `loadStudy`, for the commands that work on all variants unless `set` chooses one. */
-export async function loadWholeStudy(
-  nameOrFile: string,
-  set: Settings = {},
-  read?: FilesRead,
-): Promise<Study | VariantStudy> {
-  return readWhole(await openStudy(nameOrFile, read), set)
-}
-
-/** The same for a study that is open. */
-export async function readWhole(opened: OpenedStudy, set: Settings = {}): Promise<Study | VariantStudy> {
-  if (!hasVariants(opened.source) || 'variant' in set) return readOne(opened, set)
-  const { readVariants } = await import('../variants/read-variants.ts')
-  return readVariants(opened.name, opened.source, opened.library, withHiddenVariables(set))
+export async function loadWholeStudy(nameOrFile: string, set: Settings = {}, read?: FilesRead): Promise<ResolvedStudy> {
+  return resolveStudy(await openStudy(nameOrFile, read), set)
 }
 
 /**
@@ -82,13 +54,7 @@ export async function loadChosen<S extends Readonly<Record<string, unknown>>>(
   return [await readStudy(name, Object.assign(chosen, { settings: rest, named }), library), rest]
 }
 
-export interface OpenedStudy {
-  readonly name: string
-  readonly source: StudySource
-  readonly library: StudyLibrary
-}
-
-/** A study as it is written, not yet checked, and where it finds what it names. */
+/** Finds a study by its name or path, and parses it. */
 export async function openStudy(nameOrFile: string, read?: FilesRead, libraryIn = onDisk): Promise<OpenedStudy> {
   const { name, file } = findStudy(nameOrFile)
   const text = readTextFile(file, 'study ')
@@ -101,16 +67,8 @@ export async function openStudy(nameOrFile: string, read?: FilesRead, libraryIn 
   if ('studies' in (source.content as object))
     throw source.error(['studies'], 'this is a paper, and the command takes one study. Give one of its studies', 'key')
   const content = contentOfSaved(source, origin)
-  return { name, source: content === source.content ? source : changedSource(source, { content }), library }
-}
-
-/** Reads a study as it will be read once it is saved in a results folder. */
-export function readToSave(
-  { name, text, folder }: StudyToSave,
-  results: string,
-  read?: FilesRead,
-): Promise<Study | VariantStudy> {
-  return readWhole({ name, source: new StudyText(join(results, savedStudyName), text), library: onDisk(folder, read) })
+  const upgraded = content === source.content ? source : changedSource(source, { content })
+  return { name, source: upgraded, library, isBundled: resolve(file).startsWith(studiesRoot) }
 }
 
 /** A model with its defaults as a study, for the options of a command to add to. */

@@ -1,28 +1,33 @@
 /** Writes the study that a `sweep` with `--vary` or `--metric` stands for. It is then swept like any other. */
 import { existsSync } from 'node:fs'
-import { basename, isAbsolute, relative, resolve } from 'node:path'
+import { basename, isAbsolute, join, relative } from 'node:path'
 import { commandLine, type Settings, settingWords } from '../../../analysis/command-line.ts'
-import type { StudyDescription } from '../../../analysis/record.ts'
+import type { ChartSpec, StudyDescription } from '../../../analysis/record.ts'
 import { isBundled } from '../../../models/framework/catalogue/registry.ts'
-import { studiesRoot } from '../../../models/framework/package-root.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
 import { NotAModel, projectModels, registerModel } from '../../inputs/user-model/register-model.ts'
 import { completedChart } from '../charts/automatic.ts'
 import { writtenLevels } from '../factors/written-levels.ts'
 import { hasScenario } from '../run-settings/default-windows.ts'
-import { changedSource, choices, isMap } from '../text/place.ts'
+import { changedSource, choices, isMap, Place } from '../text/place.ts'
 import { StudyError } from '../text/study-error.ts'
 import { withoutEnv } from '../text/shared-text.ts'
 import { studyText } from '../text/study-text.ts'
-import type { StudySource } from '../text/text.ts'
+import { type StudySource, StudyText } from '../text/text.ts'
 import { withFactors } from '../text/with-settings.ts'
 import { chosenVariant, hasVariants, variantNames } from '../variants/overlay.ts'
-import { findStudy } from './bundled.ts'
 import { onDisk } from './library.ts'
-import { openModel, type OpenedStudy, openStudy, readWhole } from './load-study.ts'
+import { openModel, openStudy } from './load-study.ts'
 import { isModule } from './module.ts'
-import { folderOfStudy, type StudyToSave } from './saved-study.ts'
+import { folderOfStudy, savedStudyName, type StudyToSave } from './saved-study.ts'
 import { omit } from '../../../models/framework/values/maps.ts'
+import { type OpenedStudy, resolveStudy } from '../resolve.ts'
+import { asResolved, plainStudyOf, type ResolvedStudy } from '../resolved.ts'
+import { mainMetricsOf } from '../main-metrics.ts'
+import { checkShown, type Study } from '../study.ts'
+import { checkShape } from '../schema/check-shape.ts'
+import { inputReader } from '../input-reader.ts'
+import { withFiles } from '../../../models/framework/parameters/data/input-texts.ts'
 
 type Content = Readonly<Record<string, unknown>>
 
@@ -32,13 +37,13 @@ export interface Variation {
   readonly vary: Settings
   readonly set: Settings
   readonly metrics: readonly string[] | undefined
-  /** The metrics to draw if none are given. */
-  readonly mainMetrics: (study: StudyDescription) => readonly string[]
 }
 
 export interface VariedStudy extends StudyToSave {
   /** Present if its charts are automatic: the text of the study with only the charts of these ids. */
   readonly withCharts?: (ids: readonly string[]) => string
+  /** The study as it is once it is saved in a results folder, under a name. Messages then point at the saved file. */
+  resolveIn(results: string, name: string): Promise<ResolvedStudy>
 }
 
 /** Keys that hold only for the original design points. */
@@ -52,44 +57,67 @@ const ofCharts = ['charts', 'figures', 'measured', 'names', 'styles']
  * @throws {StudyError} that points at the option, or at the original study
  */
 export async function variedStudy(given: string, variation: Variation, read?: FilesRead): Promise<VariedStudy> {
-  const { vary, set, metrics } = variation
+  const { vary, metrics } = variation
   const base = await baseOf(given, Object.keys(vary).length > 0, read)
   const words = Object.keys(vary).length > 0 ? ['by', ...Object.keys(vary)] : (metrics ?? [])
-  const name = `${base.name}-${words
-    .join('-')
-    .replaceAll(/[^\w-]+/g, '-')
-    .slice(0, 80)}`
+  const suffix = words.join('-').replaceAll(/[^\w-]+/g, '-')
+  const name = `${base.name}-${suffix.slice(0, 80)}`
   const source = changed(base, variation)
-  const describe = async (content: Content): Promise<StudyDescription> =>
-    (await readWhole({ ...base, name, source: changedSource(source, { content }) })).description
-  const whole = omit(source.content as Content, ofOriginal)
-  const plain = { ...omit(whole, ofCharts), charts: [] }
-  const fits = (content: Content): Promise<boolean> => describe(content).then(Boolean, () => false)
-  const keepsCharts = metrics === undefined && Array.isArray(whole['charts']) && (await fits(whole))
+  const resolveContent = (content: Content): Promise<ResolvedStudy> =>
+    resolveStudy({ ...base, name, source: changedSource(source, { content }) })
+  const withOwnCharts = omit(source.content as Content, ofOriginal)
+  const withoutCharts = { ...omit(withOwnCharts, ofCharts), charts: [] }
+  const header = headerOf(given, variation, base.folder, studyText(withoutCharts))
+  const textOf = (content: Content): string => header + withoutEnv(studyText(content))
+
+  /** @param checked the study without its charts, if they cannot change its runs */
+  const toSave = (content: Content, checked?: Study): VariedStudy => {
+    const text = textOf(content)
+    const resolveIn = async (results: string, savedName: string): Promise<ResolvedStudy> => {
+      const saved = new StudyText(join(results, savedStudyName), text)
+      if (checked?.name === savedName) return asResolved(withChartsOf(saved, checked))
+      return await resolveStudy({ name: savedName, source: saved, library: onDisk(base.folder, read) })
+    }
+    return { name, text, folder: base.folder, resolveIn }
+  }
+
+  const mayKeepCharts = metrics === undefined && Array.isArray(withOwnCharts['charts'])
+  if (mayKeepCharts && (await resolveContent(withOwnCharts).then(Boolean, () => false))) return toSave(withOwnCharts)
+  const resolved = await resolveContent(withoutCharts)
+  const { description } = resolved
+  const plain = plainStudyOf(resolved)
+  const main = mainMetricsOf(description)
+  const overTime = plain && hasScenario(plain) ? chartsOverTime(description, metrics, main) : []
+  const charts = [...chartsOf(description, metrics ?? drawnIn(withOwnCharts, description) ?? main), ...overTime]
+  // A chart over time adds runs, and a chart of a system may add metrics by class.
+  const isFinal = base.isModel && overTime.length === 0 && plain?.model.system === undefined
+  return {
+    ...toSave({ ...withoutCharts, charts }, isFinal ? plain : undefined),
+    withCharts: (ids) => textOf({ ...withoutCharts, charts: charts.filter(({ id }) => ids.includes(id)) }),
+  }
+}
+
+/** The comment at the top of a saved study: the command that made it, and how to change it. */
+function headerOf(given: string, { vary, set, metrics }: Variation, folder: string, text: string): string {
   const options = [
     ...Object.entries(vary).flatMap(([factor, levels]) => ['--vary', `${factor}=${levels}`]),
     ...settingWords(set),
     ...(metrics === undefined ? [] : ['--metric', ...metrics]),
   ]
   const command = commandLine(['meanwhile', 'sweep', given, ...options]).replaceAll(/[\r\n]+/g, ' ')
-  const place = base.folder === '.' ? 'the folder where that ran' : `the folder of ${basename(given)}`
-  const ofEnv = withoutEnv(studyText(plain)) === studyText(plain) ? '' : ', and put back the values under "env"'
-  const header = `# The study of: ${command}\n# To change it, copy it into ${place}${ofEnv}.\n`
-  const toSave = (content: Content): StudyToSave => ({
-    name,
-    text: header + withoutEnv(studyText(content)),
-    folder: base.folder,
-  })
-  if (keepsCharts) return toSave(whole)
-  const made = await readWhole({ ...base, name, source: changedSource(source, { content: plain }) })
-  const { description: study } = made
-  const main = variation.mainMetrics(study)
-  const overTime = 'variants' in made || !hasScenario(made) ? [] : chartsOverTime(study, metrics, main)
-  const charts = [...chartsOf(study, metrics ?? drawnIn(whole, study) ?? main), ...overTime]
-  return {
-    ...toSave({ ...plain, charts }),
-    withCharts: (ids) => toSave({ ...plain, charts: charts.filter(({ id }) => ids.includes(id)) }).text,
-  }
+  const place = folder === '.' ? 'the folder where that ran' : `the folder of ${basename(given)}`
+  const ofEnv = withoutEnv(text) === text ? '' : ', and put back the values under "env"'
+  return `# The study of: ${command}\n# To change it, copy it into ${place}${ofEnv}.\n`
+}
+
+/** A checked study with a new source, which differs from its own only in the charts. */
+function withChartsOf(source: StudySource, study: Study): Study {
+  const root = new Place(source)
+  const content = checkShape(root)
+  const description = { ...study.description, charts: content.charts as ChartSpec[] }
+  const charted = { ...study, file: source.file, source, content, description }
+  withFiles(inputReader(study.readText, content.logs), () => checkShown(root, charted, [charted]))
+  return charted
 }
 
 /** The latency and the throughput among the main metrics against time; or else the metrics that the user has named. */
@@ -124,19 +152,19 @@ export function chartsOf(study: StudyDescription, metrics: readonly string[]): {
 interface Base extends OpenedStudy {
   /** Where its paths start. */
   readonly folder: string
+  readonly isModel?: boolean
 }
 
 /** @param prefersModel what is meant by a name that both a bundled model and its study have */
 async function baseOf(given: string, prefersModel: boolean, read: FilesRead): Promise<Base> {
   if (prefersModel && (await isModel(given))) {
     const { model } = await registerModel(given, '.', read)
-    return { ...openModel(given, model.title, read), name: model.name, folder: '.' }
+    return { ...openModel(given, model.title, read), name: model.name, folder: '.', isModel: true }
   }
-  const { file } = findStudy(given)
   const opened = await openStudy(given, read)
   // A bundled study names no files, so paths among the options are the only ones.
-  if (resolve(file).startsWith(studiesRoot)) return { ...opened, library: onDisk('.', read), folder: '.' }
-  return { ...opened, folder: relative('.', folderOfStudy(file)) || '.' }
+  if (opened.isBundled === true) return { ...opened, library: onDisk('.', read), folder: '.' }
+  return { ...opened, folder: relative('.', folderOfStudy(opened.source.file)) || '.' }
 }
 
 /** Whether a name or a path stands for a model, and not for a study. */

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { planOf } from '../design/plan.ts'
 import { runSpec } from '../../run/executor/run-spec.ts'
 import { lintSummary } from '../../checks/lint/lint.ts'
-import { controlHint } from '../../run/sweep/sweep.ts'
 import { type Findings, findingsOf } from '../../run/sweep/findings.ts'
 import { parseStudy } from '../files/load-study.ts'
 import type { Study } from '../study.ts'
+import { controlHint } from '../../run/sweep/control-hint.ts'
 
 /** Loads of 0.6, 0.4 and 0.1. */
 const tandem = `

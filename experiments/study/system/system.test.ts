@@ -3,6 +3,7 @@ import { partKinds, system } from '../../../models/parts/index.ts'
 import { readStudy, type Study, type StudyLibrary } from '../study.ts'
 import { refuseIdle } from '../factors/stated-values.ts'
 import { StudyText } from '../text/text.ts'
+import { asResolved } from '../resolved.ts'
 
 const library: StudyLibrary = {
   modelNames: async () => [],
@@ -147,7 +148,7 @@ describe('the settings of products in a study', () => {
     ['1:2:3:4:5', '5 numbers, and balancer calls 4 services: the last has no effect.'],
   ])('refuse the weights %s of four servers', async (weights, message) => {
     const study = await read(shop.replace('part: balancer', `part: balancer, weights: '${weights}'`))
-    expect(() => refuseIdle(study)).toThrow(`:5:31: "balancer.weights" is ${weights}, ${message}`)
+    expect(() => refuseIdle(asResolved(study))).toThrow(`:5:31: "balancer.weights" is ${weights}, ${message}`)
   })
 })
 

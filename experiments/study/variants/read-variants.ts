@@ -34,39 +34,7 @@ import { variantNames, variantSource, folderName, placeOfVariant } from './overl
 import { hasKey } from '../../../analysis/chart/by-key.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
 import { variantsIn } from '../../../analysis/chart/variants.ts'
-
-/** A variant that is ready to run. */
-export interface StudyVariant<S extends Study = Study> extends Omit<Variant, 'study'> {
-  readonly study: S
-}
-
-/** A study with variants. It has no model to run: each of them has its own. */
-export interface VariantStudy<S extends Study = Study> extends StudyTable, Pick<Study, 'name' | 'file' | 'source'> {
-  readonly variants: readonly StudyVariant<S>[]
-}
-
-/** The ordinary studies in any study, each with its subfolder of the results. */
-export const studiesIn = (study: Study | VariantStudy): readonly StudyVariant[] =>
-  'variants' in study ? study.variants : [{ name: '', folder: '', study }]
-
-/** A study with each of the ordinary studies in it changed. */
-export function withEach<S extends Study>(
-  study: Study | VariantStudy,
-  change: (variant: StudyVariant) => S,
-): S | VariantStudy<S> {
-  const variants = studiesIn(study).map((variant) => ({ ...variant, study: change(variant) }))
-  if (!('variants' in study)) return variants[0]!.study
-  return { ...study, variants, description: joinedDescription(study.description, variants.map(described)) }
-}
-
-/** A study with an equal share of a budget of wall-clock seconds, if there is one. */
-export function withBudget(study: Study, whole: number | undefined, shares: number): Study {
-  if (whole === undefined) return study
-  const budget = whole / shares
-  return { ...study, description: { ...study.description, budget }, rules: { ...study.rules, budget } }
-}
-
-const described = (variant: StudyVariant): Variant => ({ ...variant, study: variant.study.description })
+import { described, type ResolvedStudy, type StudyVariant, withBudget } from '../resolved.ts'
 
 /**
  * @param set values in place of those in the file, for every variant
@@ -77,7 +45,7 @@ export async function readVariants(
   source: StudySource,
   library: StudyLibrary,
   set: Settings = {},
-): Promise<VariantStudy> {
+): Promise<ResolvedStudy> {
   const root = new Place(source)
   const names = variantNames(source)
   refuseSingleKeys(root)

@@ -10,6 +10,7 @@ import { attended } from '../../../cli/terminal/attended.ts'
 import { exitCodes, note, print, warn } from '../../../cli/terminal/terminal.ts'
 import { asJson, doubtsOf, cheapestText, whyUnsupported } from './cheapest-report.ts'
 import { ownFolder } from '../../../cli/commands/study/own-folder.ts'
+import { asResolved } from '../../../experiments/study/resolved.ts'
 
 /**
  * `meanwhile best --minimise --until`: searches for the cheapest design (a value for each searched parameter) that
@@ -23,7 +24,7 @@ export async function cheapest(name: string, options: CheapestOptions): Promise<
   const { study } = question
   const out = options.out ?? ownFolder(study)
   const executor = attended(
-    await makeExecutor(await withIncluded(options, [study]), out, study.description.limits),
+    await makeExecutor(await withIncluded(options, [asResolved(study)]), out, study.description.limits),
     study.name,
     {
       isSearch: true,

@@ -13,12 +13,14 @@ import { readValues } from '../../../experiments/study/factors/values.ts'
 import { type Overrides, withOverrides } from '../../../experiments/study/text/with-settings.ts'
 import { isBundled } from '../../../models/framework/catalogue/registry.ts'
 import { projectModels } from '../../../experiments/inputs/user-model/register-model.ts'
-import { type OpenedStudy, openModel, openStudy } from '../../../experiments/study/files/load-study.ts'
+import { openModel, openStudy } from '../../../experiments/study/files/load-study.ts'
 import { defaultAxis, defaultRange, givenAxis, type DesignRules, Space } from './space.ts'
 import { cpuAxis, cpuStep, isCpuLimit, needsEvenZones } from './services.ts'
 import { Cost } from './cost.ts'
 import { parametersOrReason, criterionOf, type CriterionOptions, type SearchQuestion } from './question.ts'
 import { chosenVariant } from '../../../experiments/study/variants/overlay.ts'
+import type { OpenedStudy } from '../../../experiments/study/resolve.ts'
+import { asResolved } from '../../../experiments/study/resolved.ts'
 
 /** The question of `best --minimise`. */
 export interface CheapestQuestion extends SearchQuestion {
@@ -148,7 +150,7 @@ function readSpaces(study: Study, minimise: string, set: Settings): Pick<Cheapes
   )
   const designs = scenarios.flatMap((scenario) => ends.map((end) => rules.parametersOf({ ...end, ...scenario })))
   const points = designs.filter((design) => typeof design !== 'string')
-  refuseIdle({ ...study, points }, [...Object.keys(set), ...searched])
+  refuseIdle(asResolved({ ...study, points }), [...Object.keys(set), ...searched])
   return { cost, spaces: scenarios.map((scenario) => new Space(rules, scenario, axes)) }
 }
 

@@ -10,6 +10,7 @@ import { note, print, warn } from '../../../cli/terminal/terminal.ts'
 import { ownFolder } from '../../../cli/commands/study/own-folder.ts'
 import { runSweep } from '../../../cli/commands/study/run-sweep.ts'
 import { reportFailures, reportSweep } from '../../../cli/commands/study/sweep-report.ts'
+import { asResolved } from '../../../experiments/study/resolved.ts'
 
 const remedy =
   'Keep few design points, give --replications 1, or shorten "run" in the study, such as run: { warmUp: 5s, horizon: 1min, replications: 3 }.'
@@ -54,12 +55,12 @@ export async function sweepForReal(
     const { describePlan } = await import('../../../cli/commands/study/sweep-plan.ts')
     return print(`${await describePlan(study, out, { ...options, pilot: false })}\n\nIn all, ${time}`)
   }
-  const measured = await runSweep(study, out, options, realExecutor(study.model, { notice: note, remedy }))
-  reportSweep(measured, study)
+  const measured = await runSweep(asResolved(study), out, options, realExecutor(study.model, { notice: note, remedy }))
+  reportSweep(measured, asResolved(study))
   if (!measured.complete) return
   const folder = join(out, 'simulated')
-  const simulated = await runSweep(plain, folder, options)
-  if (!simulated.complete) return reportSweep(simulated, plain)
+  const simulated = await runSweep(asResolved(plain), folder, options)
+  if (!simulated.complete) return reportSweep(simulated, asResolved(plain))
   print(`\nThe same study, simulated: ${folder}`)
   reportFailures(simulated)
   if (study.description.charts.length > 0 && measured.saved > 0) await drawTogether(folder, out)

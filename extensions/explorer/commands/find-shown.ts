@@ -31,7 +31,7 @@ import { isHidden, revealed } from '../../../experiments/inputs/hidden-values.ts
 import { warn } from '../../../cli/terminal/terminal.ts'
 import { openResults } from '../../../cli/commands/results/open-results.ts'
 import { studyFileOf } from '../../../cli/commands/study/own-folder.ts'
-import { studiesIn, type VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
+import { plainStudyOf, type ResolvedStudy } from '../../../experiments/study/resolved.ts'
 import type { ParameterValues, PlainValue } from '../../../models/framework/parameters/parameter.ts'
 import { carried, ownFiles, siteKey, withSites } from './own-files.ts'
 
@@ -95,17 +95,18 @@ async function findLinked(place: string): Promise<Shown> {
 }
 
 /** A system goes to the page as the text of its file, if nothing must be added, so that the editor keeps the comments. */
-async function ofStudy(study: Study | VariantStudy): Promise<Shown> {
+async function ofStudy(study: ResolvedStudy): Promise<Shown> {
   const { file, description } = study
-  const designs = studiesIn(study).map((one) => one.study)
+  const designs = study.variants.map((one) => one.study)
+  const plain = plainStudyOf(study)
   const withCode = designs.find(({ model }) => hasCode(model.system))
-  if (withCode !== undefined && 'variants' in study)
+  if (withCode !== undefined && plain === undefined)
     throw new Error(
       `The variants of ${file} have boxes of code, so the explorer shows one at a time. Choose it with ${commandLine(['--set', `variant=${withCode.source.variant}`])}`,
     )
   const ofData = designs.flatMap(({ points }) => points.flatMap(Object.entries)).find(isOfDataFile)?.[0]
   if (ofData !== undefined) warn(`${readsNoData(ofData)} Sweep the study, and open its report.`)
-  const content = 'variants' in study ? contentOfVariants(study) : withOpenSettings(study.content)
+  const content = plain === undefined ? contentOfVariants(study) : withOpenSettings(plain.content)
   for (const key of functionsIn(content)) {
     const problem = `${file}: ${key} is a function, which cannot be passed to the explorer. Write it as an expression`
     // Without a filter or a metric, what the page does show is still right.
@@ -115,7 +116,7 @@ async function ofStudy(study: Study | VariantStudy): Promise<Shown> {
   }
   const whole = withSites(content, designs[0]!.readText)
   const isAsWritten =
-    ('variants' in study || 'system' in content) &&
+    (plain === undefined || 'system' in content) &&
     !isModule(file) &&
     !description.set &&
     whole === JSON.stringify(content)
@@ -141,7 +142,7 @@ function functionsIn(value: unknown, key = ''): string[] {
 }
 
 /** The content with what `sweep --set` gave, which replaces the values of each variant too. */
-function contentOfVariants({ source, variants, description: { set = {} } }: VariantStudy): object {
+function contentOfVariants({ source, variants, description: { set = {} } }: ResolvedStudy): object {
   const { '--seed': _, ...notShared } = set
   const each = variants.map(({ name }) => {
     const content = new Place(source).at('variants', name).value ?? {}
@@ -197,7 +198,7 @@ async function runOfResults(id: string, root: string): Promise<ShownRun> {
       `Run ${spec.id} is the antithetic twin of replication ${spec.twinOf}, and the explorer shows no twins. Trace it with: ${rerun}`,
     )
   const whole = found.model.system && (await studyOfResults(isOfVariant(folder) ? join(folder, '..', '..') : folder))
-  const system = whole && studiesIn(whole).find((one) => folder.endsWith(basename(one.folder)))?.study
+  const system = whole && whole.variants.find((one) => folder.endsWith(basename(one.folder)))?.study
   const { model } = system ?? found
   const now = runCode({ model: model.name, program: model.program })
   if (codeHash !== undefined && codeHash !== now.hash)
@@ -210,7 +211,7 @@ async function runOfResults(id: string, root: string): Promise<ShownRun> {
  * The study that made some results, with what `sweep --set` gave.
  * @throws when its file is gone
  */
-async function studyOfResults(folder: string): Promise<Study | VariantStudy> {
+async function studyOfResults(folder: string): Promise<ResolvedStudy> {
   const { manifest } = await openResults(folder)
   return await loadWholeStudy(studyIn(folder, manifest), manifest.study.set)
 }

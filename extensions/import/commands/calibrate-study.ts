@@ -28,6 +28,7 @@ import { type Estimate, loadText } from '../calibrate/intervals.ts'
 import { noCapacityText } from '../../../experiments/study/calibrated.ts'
 import { right, table } from '../../../cli/terminal/table.ts'
 import { percent } from '../../../models/framework/values/numbers.ts'
+import { plainStudyOf } from '../../../experiments/study/resolved.ts'
 
 export interface CalibrateOptions extends ThreadOptions, LogOptions {
   readonly measured: readonly string[]
@@ -68,8 +69,8 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
   checkOptions(name, options)
   const set = assignments(options.set)
   const read = new Set<string>()
-  const study = name === undefined ? undefined : await loadWholeStudy(name, {}, read)
-  if (study !== undefined && 'variants' in study)
+  const study = name === undefined ? undefined : plainStudyOf(await loadWholeStudy(name, {}, read))
+  if (name !== undefined && study === undefined)
     throw new Error(
       `${name} has variants, and measurements belong to one system. Calibrate a study of that system, then add the variants.`,
     )

@@ -23,6 +23,7 @@ import { exitCodes, note, print, stop } from '../../../cli/terminal/terminal.ts'
 import type { Quantity } from '../levels/quantity.ts'
 import { reportAnswers, warnOfAnswers } from './rare-report.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
+import { asResolved } from '../../../experiments/study/resolved.ts'
 
 /** What the options of `meanwhile rare` say. */
 export interface RareCommand extends Omit<RareChoices, 'within'> {
@@ -46,7 +47,7 @@ export interface RareCommand extends Omit<RareChoices, 'within'> {
 export async function rare(name: string, options: RareCommand): Promise<void> {
   const set = assignments(options.set)
   const subject = await loadSubject(name, set, options.bundled)
-  if ('source' in subject) refuseMistakesOfStudy(subject, Object.keys(set))
+  if ('source' in subject) refuseMistakesOfStudy(asResolved(subject), Object.keys(set))
   else refuseMistakes(subject)
   const { model, points, description } = subject
   const vocabulary = await outsidePromises(model, () => vocabularyOf(model, points[0]!))

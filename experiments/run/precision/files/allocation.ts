@@ -11,7 +11,7 @@ import { withStoredIds } from '../../store/stored-ids.ts'
 import type { Study } from '../../../study/study.ts'
 import type { AllocatedStudy } from '../sampler.ts'
 import { hasManifest, readManifest } from '../../../../analysis/manifest.ts'
-import { studiesIn, type VariantStudy, withBudget, withEach } from '../../../study/variants/read-variants.ts'
+import { mapVariants, plainStudyOf, type ResolvedStudy, withBudget } from '../../../study/resolved.ts'
 import { joinedPoint } from '../../../../analysis/variants.ts'
 import { pointsOf } from '../../../study/design/plan.ts'
 import { storedText } from '../../../../analysis/stored-text.ts'
@@ -40,22 +40,19 @@ export interface Spending {
  * Variants share a budget equally.
  * @throws when the allocation cannot be read
  */
-export function withSpending(
-  whole: Study | VariantStudy,
-  { budget, allocation }: Spending,
-): AllocatedStudy | VariantStudy<AllocatedStudy> {
+export function withSpending(whole: ResolvedStudy, { budget, allocation }: Spending): ResolvedStudy<AllocatedStudy> {
   if (allocation === undefined)
-    return withEach(whole, ({ study }) => withBudget(study, budget, studiesIn(whole).length))
+    return mapVariants(whole, ({ study }) => withBudget(study, budget, whole.variants.length))
   const file = allocation.endsWith('.json') ? allocation : join(allocation, allocationFile)
   const counts = readAllocation(file)
   const saved = hasManifest(dirname(file)) ? readManifest(dirname(file)).study.variants : undefined
-  return withEach(whole, (asked) => {
+  return mapVariants(whole, (asked) => {
     // The folder of a variant depends on the name of its study, which is another in a pack.
     const variant = { ...asked, folder: saved?.find(({ name }) => name === asked.name)?.folder ?? asked.folder }
     // The file is keyed by the point ids of the results beside it, so the study must make its ids the same way.
     const folder = join(dirname(file), variant.folder)
     const study = withSavedWindows(withStoredIds(variant.study, undefined, [folder]), folder)
-    if (!('variants' in whole)) return { ...study, allocation: counts }
+    if (plainStudyOf(whole) !== undefined) return { ...study, allocation: counts }
     const known = pointsOf(study).filter(({ id }) => joinedPoint(variant, id) in counts)
     return { ...study, allocation: Object.fromEntries(known.map(({ id }) => [id, counts[joinedPoint(variant, id)]!])) }
   })

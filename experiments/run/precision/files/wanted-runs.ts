@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { RunRecord } from '../../../../analysis/record.ts'
 import { planSettings, pointsOf, type RunSpec } from '../../../study/design/plan.ts'
-import { studiesIn, type VariantStudy } from '../../../study/variants/read-variants.ts'
+import type { ResolvedStudy } from '../../../study/resolved.ts'
 import { Journal } from '../../store/journal.ts'
 import { withStoredIds } from '../../store/stored-ids.ts'
 import { pilotSpecs } from '../pilot-runs.ts'
@@ -28,8 +28,8 @@ export function wantedRuns(study: Study, folder: string): RunSpec[] {
 }
 
 /** Whether a folder has time series, and its journal lacks the runs of those that the study asks for now. */
-export function hasOtherSeries(whole: Study | VariantStudy, folder: string): boolean {
-  return studiesIn(whole).some((variant) => {
+export function hasOtherSeries(whole: ResolvedStudy, folder: string): boolean {
+  return whole.variants.some((variant) => {
     const own = join(folder, variant.folder)
     const { series } = variant.study.rules
     if (series === undefined || !existsSync(join(own, 'series.csv'))) return false

@@ -3,12 +3,13 @@ import { refuseIdle } from '../../../../experiments/study/factors/stated-values.
 import { studyOfText } from '../runs/library.ts'
 import { press, withoutPartAndUses } from './edit-parts.ts'
 import { beginning, manyKeys, moreItems, usualItems } from './items.ts'
+import { asResolved } from '../../../../experiments/study/resolved.ts'
 
 it.each([...usualItems, ...Object.values(moreItems).flat()])(
   'the command line takes the first drawing with $label',
   async (item) => {
     const study = await studyOfText('study.yaml', press(beginning, item).text)
-    expect(() => refuseIdle(study)).not.toThrow()
+    expect(() => refuseIdle(asResolved(study))).not.toThrow()
   },
 )
 

@@ -4,6 +4,7 @@ import { refuseIdle } from '../../../../experiments/study/factors/stated-values.
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 import { studyFile, withoutIdle } from './study-file.ts'
+import { asResolved } from '../../../../experiments/study/resolved.ts'
 
 const text = `# Ours
 model: queueing/mmc
@@ -35,6 +36,6 @@ it('leaves out the values that the command line would refuse', async () => {
     web: { part: 'station' },
   }
   const study = await studyOf({ title: 'Once', system, fix: { 'retry.backoff': 'none' } })
-  expect(() => refuseIdle(study)).toThrow('backoffBase')
-  refuseIdle(await studyOf(withoutIdle(study) as Content))
+  expect(() => refuseIdle(asResolved(study))).toThrow('backoffBase')
+  refuseIdle(asResolved(await studyOf(withoutIdle(study) as Content)))
 })

@@ -4,6 +4,7 @@ import type { Study } from '../../../../experiments/study/study.ts'
 import { idleSettings } from '../../../../models/framework/model/idle.ts'
 import { isJson } from '../../../../experiments/study/study-link.ts'
 import { isMap as isObject } from '../../../../experiments/study/text/place.ts'
+import { hasVariants } from '../../../../experiments/study/variants/overlay.ts'
 
 /**
  * A study as YAML.
@@ -39,7 +40,7 @@ function updated(document: Document, node: unknown, value: unknown): unknown {
 
 /** The content of a study without the values that have no effect in it. A page keeps these, but `meanwhile sweep` refuses them. */
 export function withoutIdle(study: Study, content: object = study.content): object {
-  if ('variants' in content) return content
+  if (hasVariants({ content })) return content
   const { model, points } = study
   const names = idleSettings(model, points, (name) => name in (study.content.fix ?? {}))
     .filter(({ name, isDefault }) => !isDefault && name in model.parameters && name !== 'faults')

@@ -8,6 +8,7 @@ import { listedStudies } from '../build/catalogue-module.ts'
 import { studyOf } from '../runs/library.ts'
 import { addressOfFile } from '../shell/address-of-file.ts'
 import { breaking, example } from './example.ts'
+import { asResolved } from '../../../../experiments/study/resolved.ts'
 
 describe('the example of the home page', async () => {
   const study = await studyOf(example)
@@ -25,7 +26,7 @@ describe('the example of the home page', async () => {
   })
 
   it('has its longest wait at the web servers', async () => {
-    const results = await experiment(study, executor, {})
+    const results = await experiment(asResolved(study), () => executor, {})
     expect(results.estimate('webServers.meanWait').estimate).toBeGreaterThan(
       2 * results.estimate('database.meanWait').estimate,
     )

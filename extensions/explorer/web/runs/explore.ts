@@ -5,6 +5,7 @@ import { findingsOf } from '../../../../experiments/run/sweep/findings.ts'
 import type { Study } from '../../../../experiments/study/study.ts'
 import { webWorkers } from './pool.ts'
 import type { Report } from '../../workers/run-task.ts'
+import { asResolved } from '../../../../experiments/study/resolved.ts'
 
 /** How far a study has come. */
 export interface Progress {
@@ -39,7 +40,8 @@ export async function explore(
     onReport(now)
     reportedAt = performance.now()
   }
-  const results = await experiment(study, webWorkers(JSON.stringify(study.content), 'estimates', report), {
+  const executor = webWorkers(JSON.stringify(study.content), 'estimates', report)
+  const results = await experiment(asResolved(study), () => executor, {
     signal,
     keepsLength: true,
     onRun(run, done, total) {

@@ -6,7 +6,8 @@ import { readStudy, type Study, type StudyLibrary } from '../../../../experiment
 import type { Content } from '../catalogue.ts'
 import { noteFollowers } from '../words/followers.ts'
 import { chosenVariant } from '../../../../experiments/study/variants/overlay.ts'
-import type { VariantStudy } from '../../../../experiments/study/variants/read-variants.ts'
+import { asResolved, type ResolvedStudy } from '../../../../experiments/study/resolved.ts'
+import { resolveStudy } from '../../../../experiments/study/resolve.ts'
 
 /** Each bundled model, loaded when it is opened. */
 const modules = import.meta.glob<{ default: Model }>('../../../../models/*/*/model.ts')
@@ -106,9 +107,10 @@ export async function contentOfVariant(content: Content, variant: string): Promi
  * Reads a study with all its variants.
  * @throws {StudyError} for the first problem
  */
-export async function variantsOf(content: Content): Promise<VariantStudy> {
-  const { readVariants } = await import('../../../../experiments/study/variants/read-variants.ts')
-  return readVariants('study', sourceOfObject(content), libraryWith())
+export async function resolveContent(content: Content): Promise<ResolvedStudy> {
+  // The page keeps the plain studies that it has read.
+  if (content['variants'] === undefined) return asResolved(await studyOf(content))
+  return resolveStudy({ name: 'study', source: sourceOfObject(content), library: libraryWith() })
 }
 
 /**

@@ -26,7 +26,7 @@ export async function addressOfFile(file: File): Promise<string> {
   const needsFiles = !isBundledModel(content?.model) || ownParts(Object(content?.system)).length > 0
   const hasKeyOfStudy = /^\s*(?:title|system|model|variants)\s*:/m.test(text)
   if (study instanceof Error && hasKeyOfStudy && !needsFiles) return linkWithoutCode(text, 'drawing')
-  if (content !== undefined && 'variants' in content) return linkWithoutCode(text)
+  if (content?.['variants'] !== undefined) return linkWithoutCode(text)
   if (content !== undefined && 'system' in content) return linkWithoutCode(text, needsFiles ? 'study' : 'drawing')
   if (content !== undefined && 'model' in content) return linkWithoutCode(text)
   throw new Error(`${file.name} is not a study file: expected valid YAML with the key "system" or "model".`)

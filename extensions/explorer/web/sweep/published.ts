@@ -7,7 +7,8 @@ import type { PlainValue, StudyDescription } from '../../../../analysis/record.t
 import type { Study } from '../../../../experiments/study/study.ts'
 import type { Findings } from '../../../../experiments/run/sweep/findings.ts'
 import type { Content } from '../catalogue.ts'
-import { asSwept, readWhole } from './whole-study.ts'
+import { asSwept } from './whole-study.ts'
+import { resolveContent } from '../runs/library.ts'
 
 /** A study with what its runs have found out. Published findings have no single runs. */
 export interface Swept {
@@ -58,6 +59,7 @@ export async function loadPublished(name: string, variant?: string): Promise<Swe
     studies[`../../../../experiments/studies/${name}.yaml`]?.(),
   ])
   return (
-    texts && content && { content, ...asSwept(await readWhole(content), variant), findings: publishedFindings(texts) }
+    texts &&
+    content && { content, ...asSwept(await resolveContent(content), variant), findings: publishedFindings(texts) }
   )
 }

@@ -3,14 +3,14 @@ import type { Detail, RunRecord } from '../../../../analysis/record.ts'
 import { eachAtOneDetail } from '../../../../experiments/run/precision/one-detail.ts'
 import { type Findings, findingsOf } from '../../../../experiments/run/sweep/findings.ts'
 import { joinedFindings } from '../../../../experiments/run/sweep/joined-findings.ts'
-import { studiesIn } from '../../../../experiments/study/variants/read-variants.ts'
 import { runStudy } from '../../../../experiments/run/sweep/run-study.ts'
 import type { Content } from '../catalogue.ts'
 import type { Model } from '../../../../models/framework/model/definition.ts'
 import { withoutOtherPolicies } from '../setting/policies.ts'
 import { webWorkers } from '../runs/pool.ts'
 import type { Swept } from './published.ts'
-import { asSwept, readWhole } from './whole-study.ts'
+import { asSwept } from './whole-study.ts'
+import { resolveContent } from '../runs/library.ts'
 
 /** A sweep on the page, as far as it has come. */
 export interface Sweeping {
@@ -53,11 +53,11 @@ async function sweep(
   update: (news: Partial<Sweeping>) => void,
 ): Promise<void> {
   const content = await withoutOtherPolicies(given, model)
-  const whole = await readWhole(content)
+  const whole = await resolveContent(content)
   if (signal.aborted) return
   const base = { content, ...asSwept(whole, variant) }
-  const each = studiesIn(whole).map(({ study }) => {
-    const key = 'variants' in whole ? JSON.stringify([study.content, study.description]) : ''
+  const each = whole.variants.map(({ study }) => {
+    const key = study.source.variant === undefined ? '' : JSON.stringify([study.content, study.description])
     const findings = finished.get(key)
     const total = findings?.runs.length ?? study.points.length * study.description.replications
     return { study, key, findings, total, done: findings ? total : 0, runs: [] as RunRecord[] }
@@ -75,7 +75,7 @@ async function sweep(
   const soFar = (): Partial<Sweeping> => {
     if (sum('done') === 0) return {}
     const found = each.map(({ study, runs, findings }) => findings ?? findingsOf(study, runs))
-    const findings = 'variants' in whole ? joinedFindings(whole, found) : found[0]!
+    const findings = joinedFindings(whole, found)
     return { done: sum('done'), total: sum('total'), swept: { ...base, findings } }
   }
   async function findingsAt(one: (typeof each)[number], leastDetail?: Detail): Promise<Findings | undefined> {

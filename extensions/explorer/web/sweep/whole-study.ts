@@ -6,10 +6,10 @@ import type { PlainValue, StudyDescription } from '../../../../analysis/record.t
 import { levelOf } from '../../../../analysis/variants.ts'
 import { defaultCharts } from '../../../../experiments/study/schema/defaults.ts'
 import type { Study } from '../../../../experiments/study/study.ts'
-import { studiesIn, type VariantStudy } from '../../../../experiments/study/variants/read-variants.ts'
+import { plainStudyOf, type ResolvedStudy } from '../../../../experiments/study/resolved.ts'
 import { policyPathsIn } from '../../../../models/framework/model/policy/policy.ts'
 import type { Content } from '../catalogue.ts'
-import { studyOf, variantsOf } from '../runs/library.ts'
+import { resolveContent } from '../runs/library.ts'
 import { asWritten } from '../setting/contents.ts'
 import { listed } from '../words/labels.ts'
 
@@ -19,13 +19,10 @@ export interface Variants {
   readonly name: string
 }
 
-export const readWhole = (content: Content): Promise<Study | VariantStudy> =>
-  content['variants'] === undefined ? studyOf(content) : variantsOf(content)
-
 /** The design points of all variants; 0 if the page cannot read the study. */
 export const countPoints = (content: Content): Promise<number> =>
-  readWhole(content).then(
-    (whole) => studiesIn(whole).reduce((sum, { study }) => sum + study.points.length, 0),
+  resolveContent(content).then(
+    (whole) => whole.variants.reduce((sum, { study }) => sum + study.points.length, 0),
     () => 0,
   )
 
@@ -49,8 +46,9 @@ export function withChangedVariant({ content, name }: Variants, changes: readonl
 }
 
 /** What the charts need of a study. With variants, the setting is looked for in its own, and words come from all. */
-export function asSwept(whole: Study | VariantStudy, name: string | undefined): { study: Study; variant?: PlainValue } {
-  if (!('variants' in whole)) return { study: whole }
+export function asSwept(whole: ResolvedStudy, name: string | undefined): { study: Study; variant?: PlainValue } {
+  const plain = plainStudyOf(whole)
+  if (plain !== undefined) return { study: plain }
   const own = whole.variants.find((one) => one.name === name)!
   const variant = levelOf(own)
   const points = own.study.points.map((point) => ({ ...point, variant }))
