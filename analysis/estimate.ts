@@ -1,5 +1,6 @@
 import exp from '@stdlib/math-base-special-exp'
 import ln from '@stdlib/math-base-special-ln'
+import { type Flag, flagWith } from './flags.ts'
 import type { MetricDescription, RunRecord } from './record.ts'
 import { pairsOf, type Reduction } from './reduction.ts'
 import { controlledMean } from './statistics/variance-reduction.ts'
@@ -65,7 +66,7 @@ export interface Estimate {
   /** Runs whose response is infinite. */
   readonly infinite: number
   /** Flags that come from the method: `FEW-REPLICATIONS`, `FEWTAIL=n`, and those of a percentile among failures. */
-  readonly flags: readonly string[]
+  readonly flags: readonly Flag[]
   /** How many times more runs would give as narrow an interval without pairs or controls; present for means with them. */
   readonly gain?: number
 }
@@ -115,9 +116,9 @@ export function quantileOverRuns(values: readonly number[], quantile: number, co
   const estimate = sortedQuantile(sorted, quantile)
   const found = { estimate, low: NaN, high: NaN, method: 'order-statistics', count, infinite: 0 } as const
   if (quantile === 0 || quantile === 1)
-    return { ...found, flags: [`COVERS=${Math.floor(1e4 * exp(ln(1 - confidence) / count)) / 1e4}`] }
+    return { ...found, flags: [flagWith('COVERS', Math.floor(1e4 * exp(ln(1 - confidence) / count)) / 1e4)] }
   const ranks = quantileRanks(count, quantile, confidence)
-  if (ranks === undefined) return { ...found, flags: [`FEWTAIL=${count}`] }
+  if (ranks === undefined) return { ...found, flags: [flagWith('FEWTAIL', count)] }
   return { ...found, low: sorted[ranks.low - 1]!, high: sorted[ranks.high - 1]!, flags: [] }
 }
 
@@ -201,7 +202,7 @@ function around(
   method: SummaryMethod,
   { count, infinite }: { count: number; infinite: number },
 ): Estimate {
-  const flags = count < fewestForInterval ? ['FEW-REPLICATIONS'] : []
+  const flags: Flag[] = count < fewestForInterval ? ['FEW-REPLICATIONS'] : []
   return { estimate: mean, low: mean - halfWidth, high: mean + halfWidth, method, count, infinite, flags }
 }
 
@@ -241,7 +242,7 @@ export function pooledEstimate(
   const nearest = isWhole || (areExact && values.every(Number.isInteger)) ? Math.round(between) : between
   const estimate = Math.abs(nearest - found) <= 0.01 * Math.abs(found) ? nearest : found
   const base = around({ count, mean: estimate, halfWidth }, 'pooled+jackknife-t', { count, infinite: 0 })
-  const short = effective < needed ? [`FEWTAIL=${Math.floor(effective)}`] : []
+  const short = effective < needed ? [flagWith('FEWTAIL', Math.floor(effective))] : []
   // A quantile is never below 0 where no observation is.
   const low = parsed.some(hasNegative) ? base.low : Math.max(0, base.low)
   const whole = isWhole && found < exactIntegers ? wholeQuantile(parsed, quantile, confidence) : undefined

@@ -1,4 +1,5 @@
 import ln from '@stdlib/math-base-special-ln'
+import { type Flag, flagWith, numberIn } from './flags.ts'
 import type { Estimate } from './estimate.ts'
 import type { MetricDescription, RunRecord } from './record.ts'
 import { fewestForInterval } from './statistics/mean-interval.ts'
@@ -28,7 +29,7 @@ interface Known {
 /** What the interval of a mean does not tell, because it rests on too few events. */
 export interface FewEvents {
   /** `AT-MOST=x` and `AT-LEAST=x`, the bound that is known, or `FEW-EVENTS`; none where the interval can be trusted. */
-  readonly flags: readonly string[]
+  readonly flags: readonly Flag[]
   /** How far the mean may be from what all runs have given; 0 where they differ, or nothing else is possible. */
   readonly unseen: number
 }
@@ -94,11 +95,13 @@ function bound(edge: number, { observations, confidence }: Pick<Known, 'observat
   const most = toDigits(unseen, 2)
   // Subtraction alone gives 0.8200000000000001.
   const least = Number((1 - most).toFixed(15))
-  return { flags: [edge === 0 ? `AT-MOST=${most}` : `AT-LEAST=${least}`], unseen }
+  return { flags: [edge === 0 ? flagWith('AT-MOST', most) : flagWith('AT-LEAST', least)], unseen }
 }
 
 /** What is known of something that no run has seen, or all have: `at most 0.003`. */
 export function boundIn(flags: readonly string[], written: (bound: number) => string = String): string | undefined {
-  const [, side, bound] = flags.map((flag) => /^AT-(MOST|LEAST)=(.*)$/.exec(flag)).find((found) => found !== null) ?? []
-  return side && `at ${side.toLowerCase()} ${written(Number(bound))}`
+  const most = numberIn(flags, 'AT-MOST')
+  if (most !== undefined) return `at most ${written(most)}`
+  const least = numberIn(flags, 'AT-LEAST')
+  return least === undefined ? undefined : `at least ${written(least)}`
 }

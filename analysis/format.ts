@@ -8,7 +8,7 @@ import { lawOf, shownUnit, unitsFor } from './chart/units.ts'
 import { boundIn } from './few-events.ts'
 import type { MetricDescription, PlainValue, Quantity } from './record.ts'
 import { isShare } from './metric-kind.ts'
-import { mayBeWrong, unansweredOf, wrongOf } from './doubts.ts'
+import { hasFlag, mayBeWrong, unansweredOf, wrongOf } from './flags.ts'
 import { plannedName } from './levels.ts'
 import { toDigits } from '../models/framework/values/numbers.ts'
 
@@ -121,7 +121,7 @@ function withInterval(
   const half = (high - low) / 2
   const alone = (value: number): string => formatValue(value, unit, 4, thresholds)
   // A bound from runs is an estimate too, and may lie above the true value.
-  if (estimate >= 0 && flags.some((flag) => flag.startsWith('MORE-THAN')))
+  if (estimate >= 0 && hasFlag(flags, 'MORE-THAN'))
     return `more than ${withInterval({ estimate, low, high, ...(isClipped && { isClipped }) }, unit, thresholds)}`
   const bound = boundIn(flags, (end) => formatValue(end, unit, 12))
   if (bound !== undefined) return `${alone(estimate)} (${bound})`

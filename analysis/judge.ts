@@ -14,7 +14,18 @@ import { studentQuantile } from './statistics/student-t.ts'
 import type { SummaryRow } from './summary.ts'
 import { mayBeShare } from './metric-kind.ts'
 import type { MetricDescription } from './record.ts'
-import { mayBeWrong, numberIn, reachesFailures, unansweredOf, wrongOf } from './doubts.ts'
+import { flagTable } from './flag-table.ts'
+import {
+  flagsInEffect,
+  hasBareFlag,
+  hasFlag,
+  mayBeWrong,
+  numberIn,
+  reachesFailures,
+  unansweredOf,
+  withoutFlags,
+  wrongOf,
+} from './flags.ts'
 import { percent, toDigits } from '../models/framework/values/numbers.ts'
 
 /** The numbers from `low` to `high`. */
@@ -66,7 +77,7 @@ export interface Judgement {
 }
 
 /** A range that a flag adds to the interval. */
-interface Doubt extends Range {
+interface Margin extends Range {
   readonly reason: string
   /** `bound`: no run has seen an event; `noise`: more runs shrink it like an interval; `bias`: they do not. */
   readonly kind: 'bound' | 'noise' | 'bias'
@@ -74,42 +85,38 @@ interface Doubt extends Range {
   readonly until?: number
 }
 
-/** @param given for each metric of the condition */
-export function judge(condition: Condition, given: readonly Evidence[]): Judgement {
-  const evidence = given.map(withFailuresAsInfinite)
-  const failed = evidence.map(({ flags }) => numberIn(flags, 'FAILED')).find((count) => count !== undefined)
-  if (failed !== undefined) return { verdict: 'undecided', reason: `${failed} runs failed` }
-  if (evidence.some(({ flags }) => numberIn(flags, 'MISTAKE') !== undefined))
-    return { verdict: 'undecided', reason: 'the model has a mistake; fix the line that the warning names' }
-  if (evidence.some(({ flags }) => flags.includes('COARSE')))
-    return {
-      verdict: 'undecided',
-      reason: 'the level of the network is too coarse; remove network.level',
-    }
+/** @param rows for each metric of the condition */
+export function judge(condition: Condition, rows: readonly Evidence[]): Judgement {
+  const evidence = rows.map(withFailuresAsInfinite)
+  const allFlags = evidence.flatMap((row) => row.flags)
+  for (const name of flagsInEffect(allFlags)) {
+    const { noVerdict } = flagTable[name]
+    if (noVerdict !== undefined) return { verdict: 'undecided', reason: noVerdict(numberIn(allFlags, name)) }
+  }
   const estimates = Object.fromEntries(evidence.map(({ metric, estimate }) => [metric, estimate]))
-  const doubts = evidence.map(doubtsOf)
+  const margins = evidence.map(marginsOf)
   const holdsIn = (ranges: readonly Range[]): boolean | undefined =>
     condition.holds(estimates, Object.fromEntries(evidence.map(({ metric }, i) => [metric, ranges[i]!])))
-  // No number of runs could prove a condition such as `success >= 100%`. So the bound is removed from the doubts, and
+  // No number of runs could prove a condition such as `success >= 100%`. So the bound is removed from the margins, and
   // reported as a caveat.
-  const caveats = evidence.flatMap((one, i) => {
-    if (!isAtEdge(one, doubts[i]!, (range) => holdsIn(evidence.map(exactly).with(i, range)))) return []
-    const [bound] = doubts[i]!.splice(0, 1)
-    return `${bound!.reason}, and no number of runs can show that it is exactly ${one.estimate}`
+  const caveats = evidence.flatMap((row, i) => {
+    if (!isAtEdge(row, margins[i]!, (range) => holdsIn(evidence.map(exactly).with(i, range)))) return []
+    const [bound] = margins[i]!.splice(0, 1)
+    return `${bound!.reason}, and no number of runs can show that it is exactly ${row.estimate}`
   })
-  const holdsWith = (kinds: readonly Doubt['kind'][], times = 1): boolean | undefined =>
+  const holdsWith = (kinds: readonly Margin['kind'][], times = 1): boolean | undefined =>
     holdsIn(
-      evidence.map((one, i) =>
+      evidence.map((row, i) =>
         rangeOf(
-          one,
-          doubts[i]!.filter(({ kind }) => kinds.includes(kind)),
+          row,
+          margins[i]!.filter(({ kind }) => kinds.includes(kind)),
           times,
         ),
       ),
     )
   const holds = holdsWith(['bound', 'noise', 'bias'])
   if (holds !== undefined) {
-    const short = evidence.find(({ flags }) => flags.includes('SHORT'))
+    const short = evidence.find(({ flags }) => hasFlag(flags, 'SHORT'))
     const reasons = [
       ...(holds ? caveats : []),
       ...(short === undefined ? [] : [holds ? unsettled(short) : `even though ${unsettled(short)}`]),
@@ -117,7 +124,8 @@ export function judge(condition: Condition, given: readonly Evidence[]): Judgeme
     ]
     return { verdict: holds ? 'holds' : 'fails', reason: reasons.join('; ') }
   }
-  const firstOf = (isBias: boolean): Doubt | undefined => doubts.flat().find(({ kind }) => (kind === 'bias') === isBias)
+  const firstOf = (isBias: boolean): Margin | undefined =>
+    margins.flat().find(({ kind }) => (kind === 'bias') === isBias)
   if (holdsWith(['bound', 'noise']) !== undefined)
     return { verdict: 'undecided', reason: firstOf(true)!.reason, wants: 'longer runs' }
   const flagged = holdsWith([]) === undefined && !evidence.some(hasNoInterval) ? undefined : firstOf(false)
@@ -125,7 +133,7 @@ export function judge(condition: Condition, given: readonly Evidence[]): Judgeme
   const bias = flagged?.kind === 'bound' && holdsWith(['bias']) === undefined ? firstOf(true) : undefined
   const reason = `${flagged?.reason ?? 'the threshold is within the confidence interval'}${bias ? `; also, ${bias.reason}` : ''}`
   const open = { verdict: 'undecided', reason, ...(flagged?.kind === 'bound' && { isBounded: true as const }) } as const
-  const replications = evidence.reduce((most, one) => Math.max(most, runsOf(one)), 1)
+  const replications = evidence.reduce((most, row) => Math.max(most, runsOf(row)), 1)
   // Finds how many replications would decide, in steps of 25 %.
   for (let times = 1.25; times * replications < 1e9; times *= 1.25)
     if (holdsWith(['bound', 'noise'], times) !== undefined)
@@ -134,11 +142,11 @@ export function judge(condition: Condition, given: readonly Evidence[]): Judgeme
 }
 
 /** A percentile among the failures is infinite, whatever bound is shown for it. One near them lies above its bound. */
-export function withFailuresAsInfinite(one: Evidence): Evidence {
-  if (!reachesFailures(one.flags) || one.flags.includes('FEW-REPLICATIONS')) return one
-  const least = one.flags.includes('AMONG-FAILURES') ? Infinity : one.estimate
-  const flags = one.flags.filter((flag) => !flag.startsWith('MORE-THAN'))
-  return { ...one, estimate: least, low: least, high: Infinity, flags }
+export function withFailuresAsInfinite(row: Evidence): Evidence {
+  if (!reachesFailures(row.flags) || hasFlag(row.flags, 'FEW-REPLICATIONS')) return row
+  const least = hasFlag(row.flags, 'AMONG-FAILURES') ? Infinity : row.estimate
+  const flags = withoutFlags(row.flags, 'MORE-THAN')
+  return { ...row, estimate: least, low: least, high: Infinity, flags }
 }
 
 const anything: Range = { low: -Infinity, high: Infinity }
@@ -154,32 +162,32 @@ export const unfinished = (metric: string): string => `${metric} leaves out what
 const tooShort = (metric: string): string => `the runs are too short for ${metric} to settle`
 
 function unsettled({ metric, unit, flags }: Evidence): string {
-  const does = flags.includes('RISING') ? 'rises' : flags.includes('FALLING') ? 'falls' : undefined
+  const verb = hasFlag(flags, 'RISING') ? 'rises' : hasFlag(flags, 'FALLING') ? 'falls' : undefined
   // The direction of a rate is inferred from the backlog.
-  const isInferred = (unit === '1/s' && !flags.includes('ADAPTING')) || (does === 'rises' && flags.includes('FALLING'))
-  if (does === undefined || isInferred) return tooShort(metric)
-  return flags.includes('ADAPTING')
+  const isInferred = (unit === '1/s' && !hasFlag(flags, 'ADAPTING')) || (verb === 'rises' && hasFlag(flags, 'FALLING'))
+  if (verb === undefined || isInferred) return tooShort(metric)
+  return hasFlag(flags, 'ADAPTING')
     ? `${metric} depends on a cache that is still filling`
-    : `${metric} still ${does} after the warm-up`
+    : `${metric} still ${verb} after the warm-up`
 }
 
 /** What a verdict on a latency must say of the requests that it does not cover. */
-export function leftOut(one: Pick<Evidence, 'metric' | 'flags'>): string[] {
-  const share = unansweredOf(one)
-  if (wrongOf(one) > 0 || mayBeWrong(one))
+export function leftOut(row: Pick<Evidence, 'metric' | 'flags'>): string[] {
+  const share = unansweredOf(row)
+  if (wrongOf(row) > 0 || mayBeWrong(row))
     return [
-      `${one.metric} does not show that ${percent(share + wrongOf(one), 3)} of the requests failed or got a wrong answer`,
+      `${row.metric} does not show that ${percent(share + wrongOf(row), 3)} of the requests failed or got a wrong answer`,
     ]
-  return share === 0 ? [] : [`${one.metric} leaves out the ${percent(share, 3)} of the requests that failed`]
+  return share === 0 ? [] : [`${row.metric} leaves out the ${percent(share, 3)} of the requests that failed`]
 }
 
 /** Whether the condition asks that something never happens, as `success >= 100%` does. It then holds until a run shows otherwise. */
 function isAtEdge(
   { estimate }: Evidence,
-  [doubt]: readonly Doubt[],
+  [margin]: readonly Margin[],
   holds: (range: Range) => boolean | undefined,
 ): boolean {
-  if (doubt?.kind !== 'bound') return false
+  if (margin?.kind !== 'bound') return false
   // A value just inside the edge: slightly above 0, or slightly below 1.
   const next = Math.abs(estimate - 1e-15)
   const touching = { low: Math.min(estimate, next), high: Math.max(estimate, next) }
@@ -190,11 +198,11 @@ function isAtEdge(
  * Where the true value may lie.
  * @param times as many replications as there are
  */
-function rangeOf(evidence: Evidence, doubts: readonly Doubt[], times: number): Range {
+function rangeOf(evidence: Evidence, margins: readonly Margin[], times: number): Range {
   const { estimate } = evidence
   if (Number.isNaN(estimate)) return anything
   const interval = { ...(hasNoInterval(evidence) ? exactly(evidence) : evidence), kind: 'noise' }
-  const ends = [interval, ...doubts.filter(({ until = Infinity }) => times < until)].flatMap((range) => {
+  const ends = [interval, ...margins.filter(({ until = Infinity }) => times < until)].flatMap((range) => {
     const shrink = range.kind === 'bound' ? times : Math.sqrt(times)
     return [range.low, range.high].map((end) =>
       shrink === 1 || end === estimate ? end : estimate + (end - estimate) / shrink,
@@ -207,7 +215,7 @@ function rangeOf(evidence: Evidence, doubts: readonly Doubt[], times: number): R
 export const mostCensored = 0.1
 
 /** What the flags add to the interval; a bound comes first. */
-function doubtsOf(evidence: Evidence): Doubt[] {
+function marginsOf(evidence: Evidence): Margin[] {
   const {
     metric,
     unit,
@@ -223,9 +231,9 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     closedForm = estimate,
   } = evidence
   const isShare = !isDerived && mayBeShare(evidence, [estimate])
-  const doubts: Doubt[] = []
-  const add = (kind: Doubt['kind'], range: Partial<Doubt>, reason: string): void =>
-    void doubts.push({ kind, low: estimate, high: estimate, ...range, reason })
+  const margins: Margin[] = []
+  const add = (kind: Margin['kind'], range: Partial<Margin>, reason: string): void =>
+    void margins.push({ kind, low: estimate, high: estimate, ...range, reason })
   const atLeast = numberIn(flags, 'AT-LEAST')
   const atMost = numberIn(flags, 'AT-MOST')
   const unseen = `${metric} is ${estimate} in all runs, which shows only that it is`
@@ -240,7 +248,7 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     const until = Math.max(1.25, fewestForInterval / replications)
     add('noise', { ...anything, until }, `only ${replications} runs have a value of ${metric}`)
   }
-  if (flags.includes('FEW-EVENTS')) {
+  if (hasFlag(flags, 'FEW-EVENTS')) {
     const unvaried = isDerived ? anything : { low: closedForm, high: closedForm }
     const range = low === high ? unvaried : ofFewEvents(evidence, isShare)
     add('noise', range, `${metric} rests on too few events`)
@@ -252,9 +260,9 @@ function doubtsOf(evidence: Evidence): Doubt[] {
   const ofShare = { ...(tooGood !== 'smallest' && { low: 0 }), ...(tooGood !== 'largest' && { high: 1 }) }
   const ofOthers = best === 'largest' ? { low: -Infinity, ...(unit !== 's' && anything) } : { high: Infinity }
   const worse = isDerived ? anything : isShare ? ofShare : ofOthers
-  if (!isShare && !isFlow && flags.some((flag) => ['UNSTABLE', 'INFINITE', 'OVERLOADED'].includes(flag)))
-    add('bias', worse, `${metric} has no finite mean in steady state`)
-  if (numberIn(flags, 'MORE-THAN') !== undefined) add('bias', evidence.ifEnded ?? { high: Infinity }, notEnded(metric))
+  const hasNoMean = hasFlag(flags, 'UNSTABLE') || hasBareFlag(flags, 'INFINITE') || hasBareFlag(flags, 'OVERLOADED')
+  if (!isShare && !isFlow && hasNoMean) add('bias', worse, `${metric} has no finite mean in steady state`)
+  if (hasFlag(flags, 'MORE-THAN')) add('bias', evidence.ifEnded ?? { high: Infinity }, notEnded(metric))
   else if ((numberIn(flags, 'CENSORED') ?? 0) > mostCensored * replications) add('bias', worse, unfinished(metric))
   // The runs have missed something, such as a rare class of long jobs.
   const { byFormula = estimate } = evidence
@@ -274,23 +282,23 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     )
   // A closed form limits how much worse a short run can get. It may be an approximation, so twice its value is used.
   const isForeseen = !isShare && best !== 'largest' && (evidence.closedForm ?? 0) > 0
-  if (flags.includes('RISING'))
+  if (hasFlag(flags, 'RISING'))
     add(
       'bias',
       { high: isShare ? 1 : isForeseen && closedForm > estimate ? 2 * closedForm : Infinity },
       unsettled(evidence),
     )
-  if (flags.includes('FALLING')) add('bias', { low: 0 }, unsettled(evidence))
-  if (flags.includes('RISING') || flags.includes('FALLING')) return doubts
-  if (flags.includes('ADAPTING'))
+  if (hasFlag(flags, 'FALLING')) add('bias', { low: 0 }, unsettled(evidence))
+  if (hasFlag(flags, 'RISING', 'FALLING')) return margins
+  if (hasFlag(flags, 'ADAPTING'))
     add(
       'bias',
       { low: 0, high: isShare ? 1 : Infinity },
       `${metric} depends on a part that has not settled, such as an autoscaler or a cache`,
     )
-  else if (!isFlow && flags.includes('SHORT'))
+  else if (!isFlow && hasFlag(flags, 'SHORT'))
     add('bias', isForeseen ? { high: 2 * closedForm } : worse, tooShort(metric))
-  return doubts
+  return margins
 }
 
 /** A share counts as near 0 or 1 up to this size of its small side. */
@@ -304,7 +312,7 @@ const nearEdge = 0.2
 export function withSkew({ metric, kind, unit, estimate, low, high, flags }: Evidence): Range {
   const small = Math.min(estimate, 1 - estimate)
   const isShare = mayBeShare({ unit, kind }, [low, high]) && !isUtilisation({ metric, kind })
-  if (!isShare || !(small > 0 && small <= nearEdge) || flags.includes('FEW-EVENTS')) return { low, high }
+  if (!isShare || !(small > 0 && small <= nearEdge) || hasFlag(flags, 'FEW-EVENTS')) return { low, high }
   const step = Math.max(high - estimate, estimate - low) / small / 3
   const least = small * Math.max(0, 1 - step) ** 3
   const most = Math.min(1, small * (1 + step) ** 3)

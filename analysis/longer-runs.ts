@@ -1,7 +1,8 @@
 /** What to do about `SHORT` and `CENSORED`: the cause of the flag, and the run to try next. */
 import { largest } from '../models/framework/values/extremes.ts'
 import { toDigits } from '../models/framework/values/numbers.ts'
-import { doubtsIn } from './doubts.ts'
+import type { FlagName } from './flag-table.ts'
+import { flagsInEffect, hasFlag, onlyFlags } from './flags.ts'
 import { formatPoint } from './format.ts'
 import type { RunRecord, RunRemark, RunWindow, StudyDescription } from './record.ts'
 import { backlogsOf, unsettledBacklogs } from './settling.ts'
@@ -54,10 +55,10 @@ interface ShortPoint {
 
 /** The rows that are flagged for the length of their runs, by design point. No length is enough under overload. */
 export function shortRows(summary: readonly SummaryRow[]): Map<string, SummaryRow[]> {
-  const withDoubt = (...doubts: string[]): SummaryRow[] =>
-    summary.filter(({ flags }) => doubtsIn(flags).some((doubt) => doubts.includes(doubt)))
-  const short = Map.groupBy(withDoubt('SHORT', 'CENSORED'), ({ point }) => point)
-  for (const { point } of withDoubt('UNSTABLE', 'OVERLOADED')) short.delete(point)
+  const flagged = (...names: FlagName[]): SummaryRow[] =>
+    summary.filter(({ flags }) => hasFlag(flagsInEffect(flags), ...names))
+  const short = Map.groupBy(flagged('SHORT', 'CENSORED'), ({ point }) => point)
+  for (const { point } of flagged('UNSTABLE', 'OVERLOADED')) short.delete(point)
   return short
 }
 
@@ -72,7 +73,7 @@ function shortPoints(
   return [...short].flatMap(([point, [row]]): ShortPoint[] => {
     const runs = runsAt.get(point)!.filter(({ stop }) => stop !== 'error')
     const remark = gravestRemark(runs)
-    const isShort = row!.flags.includes('SHORT')
+    const isShort = hasFlag(row!.flags, 'SHORT')
     // The backlogs of parts and links have warnings of their own.
     const hasOwnWarning = remark?.kind === 'censored' && (parts ?? remark.load) !== undefined && !terminating
     if (hasOwnWarning || (remark === undefined && !isShort)) return []
@@ -127,10 +128,10 @@ function remedyForAll(points: readonly ShortPoint[]): string {
 
 function whyUnsettled({ metric, flags }: SummaryRow, runs: readonly RunRecord[]): string {
   const [backlog] = unsettledBacklogs(runs)
-  if (flags.includes('ADAPTING'))
+  if (hasFlag(flags, 'ADAPTING'))
     return `${metric} depends on a part that is still adapting, such as an autoscaler or a cache`
   const subject = backlog === undefined ? metric : `the backlog of ${backlog[0] || 'requests'}`
-  const drift = backlog?.[1] ?? flags.find((flag) => flag === 'RISING' || flag === 'FALLING')
+  const drift = backlog?.[1] ?? onlyFlags(flags, 'RISING', 'FALLING')[0]
   if (drift === 'RISING') return `${subject} still rises`
   return drift === 'FALLING' ? `${subject} still falls` : `${subject} changes too slowly for their length`
 }

@@ -1,4 +1,6 @@
 /** What the declaration of a metric implies. A user's model, and older results, may lack its kind and direction. */
+import type { FlagName } from './flag-table.ts'
+import { type Flag, flagWith } from './flags.ts'
 import type { MetricDescription, RunRecord } from './record.ts'
 import { average } from './statistics/moments.ts'
 import { toDigits } from '../models/framework/values/numbers.ts'
@@ -58,7 +60,7 @@ export const toleratedFailures = ({ quantile = 0.99 }: Declared): number => 1 - 
  * The flag for a share of failed requests, if it matters to a latency. It does from 1 % on, or from half the tail of a
  * percentile: that makes a p99 the p98.5 of all requests.
  */
-export function shareFlag(name: string, share: number, metric: Declared): string[] {
+export function shareFlag(name: FlagName, share: number, metric: Declared): Flag[] {
   const least = metric.quantile === undefined ? 0.01 : Math.min(0.01, toleratedFailures(metric) / 2)
-  return share > least ? [`${name}=${toDigits(share, 3)}`] : []
+  return share > least ? [flagWith(name, toDigits(share, 3))] : []
 }

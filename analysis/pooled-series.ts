@@ -2,6 +2,7 @@
  * A percentile over time, from the observations of all runs together, as in a summary. A mean of the runs' own
  * percentiles would be too low: the p99 of ten requests is only the slowest of them.
  */
+import { hasFlag } from './flags.ts'
 import type { SeriesRow } from './csv/series.ts'
 import { pooledEstimate } from './estimate.ts'
 import type { MetricDescription, RunRecord } from './record.ts'
@@ -34,7 +35,7 @@ export function pooledSeries(
     // With a handful of observations in the tail, the jackknife alone covers only about 80 % of the time.
     const byRank = rankInterval(parseSketch(texts.join('|')), quantile, confidence)
     const pooled = {
-      estimate: flags.includes('AMONG-FAILURES') ? Infinity : estimate,
+      estimate: hasFlag(flags, 'AMONG-FAILURES') ? Infinity : estimate,
       low: Math.min(low, byRank.low),
       high: Math.max(high, byRank.high),
     }

@@ -1,7 +1,8 @@
 import { designOrder } from './design-order.ts'
-import { numberIn } from './doubts.ts'
+import type { FlagName } from './flag-table.ts'
+import { type Flag, flagWith, hasBareFlag, hasFlag, numberIn, withoutFlags } from './flags.ts'
 import { estimateMetric, sketchesOf, type SummaryMethod } from './estimate.ts'
-import { boundIn, fewEventsOf } from './few-events.ts'
+import { fewEventsOf } from './few-events.ts'
 import type { MetricDescription, PlainValue, RunRecord, RunRemark, StudyDescription, TheoryValue } from './record.ts'
 import { applicableTheory } from './record.ts'
 import { confidenceOfEach, type Reduction, reductionAt } from './reduction.ts'
@@ -32,7 +33,7 @@ const wideRelativeHalfWidth = 0.1
 export interface PointNote {
   readonly point: string
   readonly metric: string
-  /** `UNSTABLE`: it still grows at the end of the runs; `SHORT`: they are too short to tell where the warm-up ends; for the others see `SummaryRow`. */
+  /** `UNSTABLE`: it still grows at the end of the runs; `SHORT`: they are too short to tell where the warm-up ends; for the others see `flag-table.ts`. */
   readonly flag: 'UNSTABLE' | 'SHORT' | 'OVERLOADED' | 'ADAPTING' | 'RISING' | 'FALLING'
   /** Beside `OVERLOADED`, if only the runs show it, as in a collapse: the number of those that do. */
   readonly collapsed?: number
@@ -58,35 +59,7 @@ export interface SummaryRow {
   readonly method: SummaryMethod
   /** Number of runs behind the estimate; NaN for a closed form. */
   readonly replications: number
-  /**
-   * What a reader must know of the estimate:
-   * - `FEW-REPLICATIONS`: no interval, because there are fewer than 3 replications.
-   * - `FAILED=n`: runs of the point that threw.
-   * - `MISSING=n`: runs without an observation of this metric.
-   * - `INFINITE=n`: runs with an infinite response, which leaves no mean. Without n, the mean is infinite by theory.
-   * - `CENSORED=n`: runs that left out many waits still going on at the end. It applies to times and other means over requests.
-   * - `UNANSWERED=x`: a latency leaves out the share x of the requests, which failed or hang.
-   * - `WRONG=x`: a latency includes the share x of the requests, which got a wrong answer.
-   * - `MORE-THAN=x`: a time had not ended in some runs, so the estimate x is a lower bound.
-   * - `AMONG-FAILURES`, `NEAR-FAILURES`, beside `MORE-THAN`: a percentile of all requests is infinite, or may be.
-   * - `UNFINISHED=n`: planned runs that are not there.
-   * - `WIDE`: the half-width is above 10 % of the mean.
-   * - `UNSTABLE`: no estimate, because the system is overloaded or the metric still grows at the end.
-   * - `SHORT`: the runs are too short for the system to settle, or to tell where the warm-up ends.
-   * - `RISING`, `FALLING`, beside `SHORT`: the metric does so within the measured time.
-   * - `ADAPTING`, beside `SHORT`: it depends on an autoscaler or a cache that has not settled.
-   * - `OVERLOADED`: a time that grows without bound, because more work arrives than can be done.
-   * - `OVERLOADED=n`: a backlog keeps growing in n runs, as in a retry storm. The estimate is that of the measured time.
-   * - `FEWTAIL=n`: a rough interval or no estimate: n effective observations are too few for this quantile.
-   * - `AT-MOST=x`, `AT-LEAST=x`: the bound of a share if no run has seen any event.
-   * - `FEW-EVENTS`: too few events to trust the interval.
-   * - `MISTAKE=n`: the runs of a design point at which a mistake was found in the user's model, part or policy.
-   * - `LAW=n`: runs that break a law of the model.
-   * - `COARSE`: a run needs a finer level of its network.
-   * - `TARGET-MISSED`: the half-width is above the study's target.
-   * - `COVERS=x`: the smallest or largest run has no interval; at least this fraction of all runs is not beyond it.
-   * - `GAIN=x`: antithetic pairs or control variates are worth x times as many runs. This is no fault.
-   */
+  /** What a reader must know of the estimate, such as `SHORT` or `CENSORED=3`. The manual lists all flags under Methodology. */
   readonly flags: readonly string[]
 }
 
@@ -163,11 +136,9 @@ function multipleOf(source: SummaryRow, { name, unit }: MetricDescription, runs:
   const factors = runs.map(({ responses }) => (responses[name] ?? NaN) / (responses[source.metric] ?? NaN))
   const factor = factors.find(Number.isFinite) ?? (runs.some(({ responses }) => responses[name] === 0) ? 0 : NaN)
   const [low, high] = (factor < 0 ? [source.high, source.low] : [source.low, source.high]).map((end) => end * factor)
-  const flags = source.flags
-    .filter((flag) => !/^(MORE-THAN|TARGET-MISSED|ADAPTING|RISING|FALLING)/.test(flag))
-    .map((flag) => (flag.startsWith('AT-') ? 'FEW-EVENTS' : flag))
-  if (factor > 0 && source.flags.some((flag) => flag.startsWith('MORE-THAN')))
-    flags.push(boundFlag(source.estimate * factor))
+  const kept = withoutFlags(source.flags, 'MORE-THAN', 'TARGET-MISSED', 'ADAPTING', 'RISING', 'FALLING')
+  const flags = kept.map((flag) => (hasFlag([flag], 'AT-LEAST', 'AT-MOST') ? ('FEW-EVENTS' satisfies Flag) : flag))
+  if (factor > 0 && hasFlag(source.flags, 'MORE-THAN')) flags.push(boundFlag(source.estimate * factor))
   return { ...source, metric: name, unit, estimate: source.estimate * factor, low: low!, high: high!, flags }
 }
 
@@ -181,9 +152,10 @@ function estimate(
   const finished = runs.filter((run) => run.stop !== 'error')
   const { point = '', parameters = {} } = runs[0] ?? {}
   const found = estimateMetric(metric, finished, confidence, reduction)
-  const own = notes.filter((note) => note.metric === metric.name)
-  const noted = new Set(own.flatMap(({ flag, collapsed }) => (collapsed === undefined ? flag : [])))
-  const inherits = (flag: string): boolean => sources?.some(({ flags }) => flags.includes(flag)) === true
+  const metricNotes = notes.filter((note) => note.metric === metric.name)
+  const noted = new Set(metricNotes.flatMap(({ flag, collapsed }) => (collapsed === undefined ? flag : [])))
+  const sourceFlags = sources?.flatMap((source) => source.flags) ?? []
+  const inherits = (name: FlagName): boolean => hasBareFlag(sourceFlags, name)
   const noMean =
     sources === undefined
       ? whyNoMean(metric, finished, closedForm, noted.has('UNSTABLE'))
@@ -191,63 +163,66 @@ function estimate(
   const unstable = noMean === 'UNSTABLE'
   const { estimate, low, high } = noMean === undefined ? found : { estimate: NaN, low: NaN, high: NaN }
   const interval = { count: found.count, mean: estimate, halfWidth: (high - low) / 2 }
-  const few = fewEventsOf(metric, finished, found, { confidence, closedForm })
-  const flags: string[] = noMean === undefined ? [...found.flags, ...few.flags] : [noMean]
-  const isUnseen = low === high && few.flags.length === 0 && sources?.some((source) => boundIn(source.flags))
-  if ((inherits('FEW-EVENTS') || isUnseen) && !flags.includes('FEW-EVENTS')) flags.push('FEW-EVENTS')
-  // What must be the same in every run has no interval to be wrong.
-  const mayBeWrong = !Number.isNaN(estimate) && (low !== high || few.flags.length > 0)
+  const fewEvents = fewEventsOf(metric, finished, found, { confidence, closedForm })
+  const flags: Flag[] = noMean === undefined ? [...found.flags, ...fewEvents.flags] : [noMean]
+  const isUnseen = low === high && fewEvents.flags.length === 0 && hasFlag(sourceFlags, 'AT-LEAST', 'AT-MOST')
+  if ((inherits('FEW-EVENTS') || isUnseen) && !hasFlag(flags, 'FEW-EVENTS')) flags.push('FEW-EVENTS')
+  // A value that must be the same in every run has no interval that could be wrong.
+  const mayVary = !Number.isNaN(estimate) && (low !== high || fewEvents.flags.length > 0)
   // A throughput can be the same in every run only because each counts the same few rounds of its clients.
-  const ofLength =
-    mayBeWrong || (isThroughput(metric) && estimate > 0 && estimate !== closedForm)
+  const lengthRemarks =
+    mayVary || (isThroughput(metric) && estimate > 0 && estimate !== closedForm)
       ? remarksOnLength(metric, found, finished)
       : []
   const drift = noMean !== undefined || noted.has('OVERLOADED') ? undefined : driftIn(metric, finished)
-  // No length is enough under overload, and any is for a value that cannot vary.
-  if (noMean !== undefined || noted.has('OVERLOADED') || (!mayBeWrong && estimate === closedForm)) noted.delete('SHORT')
+  // No run is long enough under overload, and any run is long enough for a value that cannot vary.
+  if (noMean !== undefined || noted.has('OVERLOADED') || (!mayVary && estimate === closedForm)) noted.delete('SHORT')
   for (const flag of biasOfWarmUp(metric, finished)) noted.add(flag)
   const stillRises = noMean === undefined && noted.has('UNSTABLE')
   if (stillRises || isBelowCapacity(metric, found, closedForm, finished)) noted.add('RISING')
   // The longer a queue grows, the fewer requests meet their objective.
-  if (metric.withinSlo && ofLength.length > 0) noted.add('FALLING')
-  const isBiased = ofLength.some(({ replications }) => replications === undefined)
+  if (metric.withinSlo && lengthRemarks.length > 0) noted.add('FALLING')
+  const isBiased = lengthRemarks.some(({ replications }) => replications === undefined)
   const unsettled = Number.isNaN(estimate) ? [] : unsettledFlags(noted, drift, isBiased)
-  if (noted.has('SHORT') || ofLength.length > 0 || drift === 'UNKNOWN' || unsettled.length > 0 || inherits('SHORT'))
-    for (const flag of ['SHORT', ...unsettled]) flags.push(flag)
+  if (
+    noted.has('SHORT') ||
+    lengthRemarks.length > 0 ||
+    drift === 'UNKNOWN' ||
+    unsettled.length > 0 ||
+    inherits('SHORT')
+  )
+    for (const flag of ['SHORT' as const, ...unsettled]) flags.push(flag)
   const used = sources?.map((source) => study.metrics.find(({ name }) => name === source.metric)!) ?? [metric]
-  const censored = finished.filter((run) => used.some((one) => isCensored(run, one))).length
-  const applying = own.filter(({ ifUnsettled }) => !ifUnsettled || censored > 0 || flags.includes('SHORT'))
+  const censored = finished.filter((run) => used.some((source) => isCensored(run, source))).length
+  const applying = metricNotes.filter(({ ifUnsettled }) => !ifUnsettled || censored > 0 || hasFlag(flags, 'SHORT'))
   if (noted.has('OVERLOADED') || inherits('OVERLOADED')) flags.push('OVERLOADED')
-  else count(flags, 'OVERLOADED', collapsedRuns(applying, sources))
-  count(flags, 'FAILED', runs.length - finished.length)
-  count(flags, 'MISSING', finished.length - found.count)
-  count(flags, 'INFINITE', found.infinite)
-  count(flags, 'CENSORED', censored)
+  else addCount(flags, 'OVERLOADED', collapsedRuns(applying, sources))
+  addCount(flags, 'FAILED', runs.length - finished.length)
+  addCount(flags, 'MISSING', finished.length - found.count)
+  addCount(flags, 'INFINITE', found.infinite)
+  addCount(flags, 'CENSORED', censored)
   const isAmongFailures =
-    Math.abs(estimate) === Infinity && used.some((one) => runsAmongFailures(one, finished).length > 0)
+    Math.abs(estimate) === Infinity && used.some((source) => runsAmongFailures(source, finished).length > 0)
   if (isAmongFailures) flags.push('AMONG-FAILURES')
   const unended = Number.isNaN(estimate) ? 0 : unendedRuns(metric, used, finished).length
   if (unended > 0 && keepsBound(metric)) flags.push(boundFlag(estimate))
   // The direction of the bias is unknown.
-  else if (!flags.some((flag) => flag.startsWith('CENSORED'))) count(flags, 'CENSORED', unended)
-  for (const [name, share] of Object.entries(failedShares(metric, finished))) {
-    const inherited = sources?.flatMap((source) => source.flags).find((flag) => flag.startsWith(`${name}=`))
-    for (const flag of inherited === undefined ? shareFlag(name, share, metric) : [inherited]) flags.push(flag)
+  else if (!hasFlag(flags, 'CENSORED')) addCount(flags, 'CENSORED', unended)
+  for (const [name, share] of failedShares(metric, finished)) {
+    const inherited = numberIn(sourceFlags, name)
+    for (const flag of inherited === undefined ? shareFlag(name, share, metric) : [flagWith(name, inherited)])
+      flags.push(flag)
   }
   // Not every run is examined, but all have used the same program.
-  if (finished.some((run) => hasRemark(run, 'mistake'))) count(flags, 'MISTAKE', finished.length)
-  count(flags, 'LAW', finished.filter((run) => hasRemark(run, 'law')).length)
-  const isCoarse = ({ remarks = [] }: RunRecord): boolean =>
-    remarks.some(
-      ({ kind, subject }) => kind === 'law' && (subject === 'network.level' || subject === 'network.transport'),
-    )
+  if (finished.some((run) => hasRemark(run, 'mistake'))) addCount(flags, 'MISTAKE', finished.length)
+  addCount(flags, 'LAW', finished.filter((run) => hasRemark(run, 'law')).length)
   if (finished.some(isCoarse)) flags.push('COARSE')
-  count(flags, 'UNFINISHED', study.replications - runs.length)
+  addCount(flags, 'UNFINISHED', study.replications - runs.length)
   if (relativeHalfWidth(interval) > wideRelativeHalfWidth) flags.push('WIDE')
   const target = study.replicationRule?.until[plannedName(metric)]
-  const known = { ...interval, halfWidth: Math.max(interval.halfWidth, few.unseen) }
+  const known = { ...interval, halfWidth: Math.max(interval.halfWidth, fewEvents.unseen) }
   if (target !== undefined && !unstable && !isPrecise(known, target)) flags.push('TARGET-MISSED')
-  if (found.gain !== undefined && noMean === undefined) flags.push(`GAIN=${toDigits(found.gain, 2)}`)
+  if (found.gain !== undefined && noMean === undefined) flags.push(flagWith('GAIN', toDigits(found.gain, 2)))
   return {
     study: study.name,
     point,
@@ -279,7 +254,9 @@ function remarksOnLength(
   const isSettled = isThroughput(metric) && keepsPace(found, runs)
   return runs
     .flatMap(({ remarks = [] }) => remarks)
-    .filter((one) => one.kind === 'short' && !spares(one, metric.name) && !(isSettled && one.sparesThroughput))
+    .filter(
+      (remark) => remark.kind === 'short' && !spares(remark, metric.name) && !(isSettled && remark.sparesThroughput),
+    )
 }
 
 /** Whether the throughput of an overloaded model is clearly below its closed form: its servers have not yet been busy all the time. */
@@ -297,15 +274,16 @@ function isBelowCapacity(
  * autoscaler adapts, or while a cache and a queue both fill.
  * @param isBiased whether the runs are too short by the time scales that the model declares
  */
-function unsettledFlags(noted: ReadonlySet<string>, drift: Drift | undefined, isBiased: boolean): string[] {
-  const directions = ['RISING', 'FALLING']
+function unsettledFlags(noted: ReadonlySet<FlagName>, drift: Drift | undefined, isBiased: boolean): FlagName[] {
+  const directions = ['RISING', 'FALLING'] as const
   if (noted.has('ADAPTING') && (isBiased || !directions.some((flag) => noted.has(flag)))) return ['ADAPTING']
-  return ['ADAPTING', ...directions].filter((flag) => noted.has(flag) || flag === drift)
+  return (['ADAPTING', ...directions] as const).filter((flag) => noted.has(flag) || flag === drift)
 }
 
 /** Where the true value may lie if the warm-up has dropped the fast requests of a run that ends by itself. */
 function biasOfWarmUp(metric: MetricDescription, runs: readonly RunRecord[]): ('RISING' | 'FALLING')[] {
-  const remark = runs.flatMap(({ remarks = [] }) => remarks).find((one) => one.overstates && !spares(one, metric.name))
+  const remarks = runs.flatMap((run) => run.remarks ?? [])
+  const remark = remarks.find((found) => found.overstates && !spares(found, metric.name))
   if (remark === undefined) return []
   if (isTime(metric)) return ['FALLING']
   return metric.kind === 'success' || remark.biases?.includes(metric.name) ? ['RISING', 'FALLING'] : []
@@ -335,11 +313,14 @@ export const driftIn = (metric: MetricDescription, runs: readonly RunRecord[]): 
   driftOf(metric.pooledWith ?? metric.of ?? metric.name, runs, mayBeShare(metric))
 
 /** The shares of requests that put a latency in doubt, by their flags. A `failure` counts the wrong answers already. */
-const failedShares = (metric: MetricDescription, runs: readonly RunRecord[]): Record<string, number> => ({
-  UNANSWERED: unansweredIn(metric, runs),
-  WRONG:
-    metric.failure === undefined || countsFailures(metric, runs) ? unansweredIn({ failure: metric.wrong }, runs) : 0,
-})
+function failedShares(metric: MetricDescription, runs: readonly RunRecord[]): [FlagName, number][] {
+  const isWrongApart = metric.failure === undefined || countsFailures(metric, runs)
+  const wrong = isWrongApart ? unansweredIn({ failure: metric.wrong }, runs) : 0
+  return [
+    ['UNANSWERED', unansweredIn(metric, runs)],
+    ['WRONG', wrong],
+  ]
+}
 
 /** Whether a remark does not concern a metric, or its part. */
 export const spares = (remark: RunRemark, metric: string): boolean =>
@@ -347,12 +328,9 @@ export const spares = (remark: RunRemark, metric: string): boolean =>
 
 /** What antithetic pairs or control variates are worth for each metric, in runs: the median over the design points. */
 export function gainsOf(summary: readonly SummaryRow[]): Map<string, number> {
-  const withGain = summary.flatMap(({ metric, flags }) => {
-    const flag = flags.find((one) => one.startsWith('GAIN='))
-    return flag === undefined ? [] : [{ metric, gain: Number(flag.slice('GAIN='.length)) }]
-  })
+  const withGain = summary.filter(({ flags }) => hasFlag(flags, 'GAIN'))
   const byMetric = [...Map.groupBy(withGain, ({ metric }) => metric)]
-  return new Map(byMetric.map(([metric, all]) => [metric, median(all.map(({ gain }) => gain))]))
+  return new Map(byMetric.map(([metric, rows]) => [metric, median(rows.map(({ flags }) => numberIn(flags, 'GAIN')!))]))
 }
 
 /**
@@ -371,7 +349,7 @@ export function whyNoMean(
   // Anything else that has a limit although nothing settles has a closed form to say so.
   const isUnstable = finished.some((run) => isUnbounded(metric, run)) && !Number.isFinite(closedForm ?? NaN)
   if (isGrowing || isUnstable) return 'UNSTABLE'
-  // The mean of some runs is finite whatever the law, and says nothing of one that is not.
+  // The mean of some runs is finite for any distribution, and says nothing of an infinite true mean.
   return closedForm === Infinity ? 'INFINITE' : undefined
 }
 
@@ -382,12 +360,17 @@ export function isUnbounded({ name, of = name }: MetricDescription, { remarks = 
   return remarks.some(({ kind, unbounded }) => kind === 'unstable' && (unbounded === undefined || isAmong(unbounded)))
 }
 
+function isCoarse({ remarks = [] }: RunRecord): boolean {
+  const subjects = ['network.level', 'network.transport']
+  return remarks.some(({ kind, subject }) => kind === 'law' && subjects.includes(subject))
+}
+
 function hasRemark({ remarks = [] }: RunRecord, kind: RunRemark['kind']): boolean {
   return remarks.some((remark) => remark.kind === kind)
 }
 
-function count(flags: string[], flag: string, n: number): void {
-  if (n > 0) flags.push(`${flag}=${n}`)
+function addCount(flags: Flag[], name: FlagName, runs: number): void {
+  if (runs > 0) flags.push(flagWith(name, runs))
 }
 
 function theoryRow(simulated: SummaryRow, value: number): SummaryRow {

@@ -4,10 +4,12 @@
  * slow ones, unless the model has stopped them.
  */
 import { usedBy } from './levels.ts'
-import { type FlaggedRow, numberIn } from './doubts.ts'
+import { type Flag, type Flagged, flagWith, hasFlag, numberIn } from './flags.ts'
 import { isTime } from './metric-kind.ts'
 import type { MetricDescription, RunRecord } from './record.ts'
 import { toDigits } from '../models/framework/values/numbers.ts'
+
+type FlaggedRow = Flagged & { readonly metric: string }
 
 export const isUnrecovered = ({ remarks = [] }: RunRecord, metric: string): boolean =>
   remarks.some(({ kind, subject }) => kind === 'unrecovered' && subject === metric)
@@ -26,7 +28,7 @@ export function unendedRuns(
   const { name, of = name, derived } = metric
   if (derived !== undefined) {
     const used = usedBy(metric, metrics)
-    return [...new Set(used.flatMap((one) => unendedRuns(one, metrics, runs)))]
+    return [...new Set(used.flatMap((source) => unendedRuns(source, metrics, runs)))]
   }
   const hasValue = ({ responses }: RunRecord): boolean => !Number.isNaN(responses[name] ?? NaN)
   const isExpected = isTime(metric) && !isOfSomeJobs(metric) && runs.some(hasValue)
@@ -42,27 +44,28 @@ export function isUnended(
   runs: readonly RunRecord[],
   rows: readonly FlaggedRow[] = [],
 ): boolean {
-  const metric = metrics.find((one) => one.name === name)
+  const metric = metrics.find((described) => described.name === name)
   if (metric === undefined) return false
   const used = metric.derived?.uses ?? [name]
-  return rows.some((row) => used.includes(row.metric) && hasBound(row)) || unendedRuns(metric, metrics, runs).length > 0
+  return (
+    rows.some((row) => used.includes(row.metric) && hasFlag(row.flags, 'MORE-THAN')) ||
+    unendedRuns(metric, metrics, runs).length > 0
+  )
 }
 
-const hasBound = ({ flags }: Pick<FlaggedRow, 'flags'>): boolean => numberIn(flags, 'MORE-THAN') !== undefined
-
 /** In how many runs of a row the time had not ended. `CENSORED` counts those in which the model says so. */
-export const unendedCount = ({ flags }: Pick<FlaggedRow, 'flags'>): number =>
-  hasBound({ flags }) ? Math.max(numberIn(flags, 'CENSORED') ?? 0, numberIn(flags, 'MISSING') ?? 0) : 0
+export const unendedCount = ({ flags }: Pick<Flagged, 'flags'>): number =>
+  hasFlag(flags, 'MORE-THAN') ? Math.max(numberIn(flags, 'CENSORED') ?? 0, numberIn(flags, 'MISSING') ?? 0) : 0
 
 /** Whether a metric rises with the times behind it. Of a study's own, that is known of sums and products. */
 export const keepsBound = ({ derived }: Partial<MetricDescription> = {}): boolean =>
   derived === undefined || /^[\w.\s+*]+$/.test(derived.expression)
 
-export const boundFlag = (estimate: number): string => `MORE-THAN=${toDigits(estimate, 4)}`
+export const boundFlag = (estimate: number): Flag => flagWith('MORE-THAN', toDigits(estimate, 4))
 
 /** A row for a table, in which a `CENSORED` time reads `more than 87 ± 13 s` too. */
 export function withCensoredBound<R extends FlaggedRow>(row: R, metrics: readonly MetricDescription[]): R {
-  if (numberIn(row.flags, 'CENSORED') === undefined) return row
+  if (!hasFlag(row.flags, 'CENSORED')) return row
   const metric = metrics.find(({ name }) => name === row.metric)
   return isTime(metric ?? row) && keepsBound(metric) ? { ...row, flags: [...row.flags, boundFlag(row.estimate)] } : row
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { doubtsInWords } from './doubts.ts'
+import { flagSentence } from './chart/caption.ts'
 import { formatEstimate } from './format.ts'
 import type { RunRecord, StudyDescription } from './record.ts'
 import { summarise } from './summary.ts'
@@ -22,7 +22,7 @@ it('shows the wrong answers among the failures apart, and leaves the stored flag
   const { stored, shown } = latency({ failure: 'bad', wrong: 'wrong' })
   expect(stored.flags).toEqual(['UNANSWERED=0.3'])
   expect(formatEstimate(shown, 's')).toBe('2 s (20 % fail, 10 % wrong)')
-  expect(doubtsInWords([shown])).toEqual([
+  expect(flagSentence([shown])).toEqual([
     '1 of 1 values leaves out failed requests (20 %); 1 includes wrong answers (10 %).',
   ])
   expect(latency({ failure: 'bad', wrong: 'wrong' }, 0.3).shown.flags).toEqual(['WRONG=0.3'])
@@ -31,7 +31,7 @@ it('shows the wrong answers among the failures apart, and leaves the stored flag
 it('does not claim that failures are left out if it cannot tell them from wrong answers', () => {
   const { shown } = latency({ failure: 'bad', wrong: 'unmeasured' })
   expect(formatEstimate(shown, 's')).toBe('2 s (30 % fail or wrong)')
-  expect(doubtsInWords([shown])).toEqual(['1 of 1 values comes with failed or wrong answers (30 %).'])
+  expect(flagSentence([shown])).toEqual(['1 of 1 values comes with failed or wrong answers (30 %).'])
 })
 
 it('flags wrong answers that count as successes', () => {

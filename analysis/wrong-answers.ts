@@ -2,7 +2,7 @@
  * Where a model counts wrong answers among its failures, `summary.csv` has both under `UNANSWERED`. A latency includes the
  * wrong answers, though. The flags that say so are added here, to rows that are shown and never stored.
  */
-import { mayBeWrong, orWrong, unansweredOf, wrongOf } from './doubts.ts'
+import { type Flag, mayBeWrong, unansweredOf, withoutFlags, wrongOf } from './flags.ts'
 import { shareFlag } from './metric-kind.ts'
 import type { MetricDescription, StudyDescription } from './record.ts'
 import type { SummaryRow } from './summary.ts'
@@ -18,7 +18,7 @@ export function withFailedOrWrong(study: StudyDescription, rows: readonly Summar
     const metric = isOpen ? metricOf(study, row) : undefined
     return metric?.failure === undefined || metric.wrong === undefined
       ? row
-      : { ...row, flags: [...row.flags, orWrong] }
+      : { ...row, flags: [...row.flags, 'OR-WRONG' satisfies Flag] }
   })
 }
 
@@ -35,7 +35,7 @@ export function withWrongAnswers(study: StudyDescription, rows: readonly Summary
     const shares = [...shareFlag('UNANSWERED', failed - wrong, metric), ...shareFlag('WRONG', wrong, metric)]
     // The two may matter only together.
     if (shares.length === 0) return row
-    const others = row.flags.filter((flag) => flag !== orWrong && !flag.startsWith('UNANSWERED='))
+    const others = withoutFlags(row.flags, 'OR-WRONG', 'UNANSWERED')
     return { ...row, flags: [...others, ...shares] }
   })
 }

@@ -1,11 +1,12 @@
 #!/usr/bin/env node
-// Writes what comes from the declarations of models and parts, tables of pages and the schema of study files, and from the font of the charts.
+// Writes what comes from the declarations of models, parts and flags, tables of pages and the schema of study files, and from the font of the charts.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { packageRoot } from '../models/framework/package-root.ts'
 import { writeJsonSchema } from '../experiments/study/files/write-json-schema.ts'
 import { updateReadmes, withParts } from '../models/framework/catalogue/readme.ts'
 import { partKinds } from '../models/parts/index.ts'
+import { withFlags } from './flags-page.ts'
 import { fontWidthsText } from './font-widths-text.ts'
 import { withProducts } from './products-page.ts'
 
@@ -16,6 +17,9 @@ if (fresh !== text) writeFileSync(page, fresh)
 
 const products = join(packageRoot, 'docs', 'systems', 'products.md')
 writeFileSync(products, await withProducts(readFileSync(products, 'utf8')))
+
+const methodology = join(packageRoot, 'docs', 'studies', 'methodology.md')
+writeFileSync(methodology, withFlags(readFileSync(methodology, 'utf8')))
 
 writeFileSync(join(packageRoot, 'analysis', 'chart', 'font-widths.ts'), fontWidthsText())
 const changed = [

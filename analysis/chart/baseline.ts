@@ -1,4 +1,4 @@
-import { doubtsIn, isCutOff, reachesFailures } from '../doubts.ts'
+import { type Flag, isCutOff, mayBeBiased, reachesFailures } from '../flags.ts'
 import { AnalysisError } from '../errors.ts'
 import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
@@ -77,8 +77,11 @@ function ratioOf(row: SummaryRow, base: SummaryRow | undefined, pairing: Pairing
   const a = row.estimate
   const b = base.estimate
   // Over a doubtful baseline, a lower bound is none of the ratio.
-  const isSound = doubtsIn(base.flags).length === 0
-  const flags = isSound || isUnbounded(row) ? row.flags : [...row.flags.filter((flag) => !isCutOff([flag])), 'BASELINE']
+  const isSound = !mayBeBiased(base.flags)
+  const flags =
+    isSound || isUnbounded(row)
+      ? row.flags
+      : [...row.flags.filter((flag) => !isCutOff([flag])), 'BASELINE' satisfies Flag]
   if (!(a >= 0 && base.low > 0)) return { ...none, estimate: a / b, flags }
   const changes = pairing(base, row)?.relativeInterval(row.confidence)
   if (changes !== undefined)

@@ -3,10 +3,20 @@
  * in order not to misread the figure. The model, run length, seed and the methods of the intervals are in `paper/`.
  */
 import type { PlainValue, StudyDescription } from '../record.ts'
-import { doubtsInWords, isTooLow, unansweredOf } from '../doubts.ts'
+import { type FlagName, flagNames, flagTable } from '../flag-table.ts'
+import {
+  flagsInEffect,
+  hasFlag,
+  isTooLow,
+  mayBeWrong,
+  onlyFlags,
+  unansweredOf,
+  withoutFlags,
+  wrongOf,
+} from '../flags.ts'
 import { largest, smallest } from '../../models/framework/values/extremes.ts'
 import { list } from '../words.ts'
-import { states } from '../state.ts'
+import { countStates } from '../state.ts'
 import type { SummaryRow } from '../summary.ts'
 import { behind, inFull } from './amounts.ts'
 import { asDrawn } from './as-drawn.ts'
@@ -15,7 +25,7 @@ import { xAxisRange } from './axes.ts'
 import { type ChartData, type ChartRow, isUnbounded } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { chartSource, hasLogY, isDistribution, isScatter, lockstep, yNames } from './check-chart.ts'
-import { markSentences, ofObservations, stateIn, visibleFlags } from './doubt-marks.ts'
+import { hasVisibleBound, markSentences, ofObservations, stateIn } from './doubt-marks.ts'
 import { bestOf } from './frontier.ts'
 import { theoryWords } from './layers.ts'
 import { cutsOf, isOpenBelow, isWithin, setLimits, withIntervals } from './limits.ts'
@@ -119,24 +129,44 @@ const shownIn = ({ rows, observations }: ChartData): ChartRow[] =>
 const inDoubt = (data: ChartData): ChartRow[] =>
   data.observations === undefined ? shownIn(data) : shownIn(data).map(ofObservations)
 
-/** The flags that a caption states beside the states: failures, wrong answers, bounds, and a mistake in the model. */
-const besideStates = /^(UNANSWERED|WRONG|OR-WRONG|AMONG-FAILURES|AT-|MORE-THAN|MISTAKE)/
-
-/** `3 of 18 values are rough and 1 is overloaded.`, then failures and bounds. */
-function doubtSentences(rows: readonly ChartRow[]): string[] {
-  const found = rows.map((row) => stateIn([row]).state)
-  const clauses = states
-    .map((state) => [state, found.filter((one) => one === state).length] as const)
-    .filter(([, n]) => n > 0)
-    .map(([state, n], i) => `${n}${i === 0 ? ` of ${rows.length} values` : ''} ${n === 1 ? 'is' : 'are'} ${state}`)
-  const isStated = (row: ChartRow, flag: string): boolean =>
-    besideStates.test(flag) || (flag.startsWith('CENSORED') && isTooLow(row) && !isUnbounded(row))
-  // A reader can count the values that equal 0, so one bound that matters brings in all.
-  const hasBound = rows.flatMap(visibleFlags).some((flag) => flag.startsWith('AT-'))
-  const flagsOf = (row: ChartRow): readonly string[] => (hasBound ? row.flags : visibleFlags(row))
-  const stated = rows.map((row) => ({ ...row, flags: flagsOf(row).filter((flag) => isStated(row, flag)) }))
-  return [...(clauses.length === 0 ? [] : [`${list(clauses)}.`]), ...doubtsInWords(stated)]
+/** `3 of 18 values are rough and 1 is overloaded.` */
+function stateSentence(rows: readonly ChartRow[]): string[] {
+  const clauses = countStates(rows.map((row) => stateIn([row]).state)).map(
+    ({ state, count }, i) =>
+      `${count}${i === 0 ? ` of ${rows.length} values` : ''} ${count === 1 ? 'is' : 'are'} ${state}`,
+  )
+  return clauses.length === 0 ? [] : [`${list(clauses)}.`]
 }
+
+/** What a caption says beside the states: `2 of 12 values equal 0 in every run, but may be higher; 1 includes …` */
+export function flagSentence(rows: readonly ChartRow[]): string[] {
+  const captioned = flagNames.filter((name) => flagTable[name].caption !== undefined)
+  // A reader can count the values that equal 0, so one visible bound brings in all bounds.
+  const hidden: FlagName[] = rows.some(hasVisibleBound) ? [] : ['AT-LEAST', 'AT-MOST']
+  const stated = rows.flatMap((row) => {
+    const flags = withoutFlags(onlyFlags(row.flags, ...captioned), ...hidden)
+    return flagsInEffect(isTooLow(row) && !isUnbounded(row) ? flags : withoutFlags(flags, 'CENSORED'))
+  })
+  const failed = rows.map(unansweredOf).filter((share) => share > 0)
+  const wrong = rows.map(wrongOf).filter((share) => share > 0)
+  const ofFailed = rows.some(mayBeWrong) ? 'come(s) with failed or wrong answers' : 'leave(s) out failed requests'
+  const clauses = [
+    ...captioned.map((name) => ({ count: onlyFlags(stated, name).length, words: flagTable[name].caption! })),
+    { count: failed.length, words: `${ofFailed} (${upTo(failed)})` },
+    { count: wrong.length, words: `include(s) wrong answers (${upTo(wrong)})` },
+  ]
+    .filter(({ count }) => count > 0)
+    .map(({ count, words }, i) => {
+      const subject = i === 0 ? `${count} of ${rows.length} values` : count
+      return `${subject} ${words.replace('(s)', count === 1 ? 's' : '')}`
+    })
+  return clauses.length === 0 ? [] : [`${clauses.join('; ')}.`]
+}
+
+const upTo = (shares: readonly number[]): string => `${shares.length > 1 ? 'up to ' : ''}${percent(largest(shares), 3)}`
+
+/** The states of some values, then their failures and bounds. */
+const doubtSentences = (rows: readonly ChartRow[]): string[] => [...stateSentence(rows), ...flagSentence(rows)]
 
 /** Why a curve stops, or a cell is empty. */
 function missingSentence(chart: ChartSpec, data: ChartData): string[] {
@@ -146,7 +176,7 @@ function missingSentence(chart: ChartSpec, data: ChartData): string[] {
   if (missing.length === 0) return []
   const reasons = [
     missing.every((row) => unansweredOf(row) > 0.99) && ', because the requests failed',
-    missing.every(({ flags }) => flags.includes('FEWTAIL')) && ', for lack of observations in the tail',
+    missing.every(({ flags }) => hasFlag(flags, 'FEWTAIL')) && ', for lack of observations in the tail',
   ]
   const verb = missing.length === 1 ? 'is' : 'are'
   return [`${missing.length} of ${all.length} values ${verb} missing${reasons.find(Boolean) || ''}.`]
@@ -388,13 +418,13 @@ function theorySentence(chart: ChartSpec, data: ChartData): string[] {
 }
 
 function failedSentence(rows: readonly SummaryRow[]): string[] {
-  const failed = rows.filter(({ flags }) => flags.some((flag) => flag.startsWith('FAILED='))).length
+  const failed = rows.filter(({ flags }) => hasFlag(flags, 'FAILED')).length
   return failed === 0 ? [] : [`Failed runs are excluded from ${failed} of ${rows.length} values.`]
 }
 
 function qualitySentences(chart: ChartSpec, data: ChartData): string[] {
   const rows = shownIn(data)
-  const flagged = (flag: string): number => rows.filter((row) => row.flags.some((f) => f.startsWith(flag))).length
+  const flagged = (name: FlagName): number => rows.filter(({ flags }) => hasFlag(flags, name)).length
   const sentences: string[] = []
   const { offAxis = 0 } = data
   if (offAxis > 0)

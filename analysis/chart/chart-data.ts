@@ -1,3 +1,4 @@
+import { hasFlag, numberIn } from '../flags.ts'
 import type { PlainValue } from '../record.ts'
 import type { State } from '../state.ts'
 import type { SummaryRow } from '../summary.ts'
@@ -180,7 +181,7 @@ export function segmented(placed: readonly (PlacedPoint | undefined)[]): ChartPo
  * percentile among the failed requests. Such a point is drawn as an arrow.
  */
 export function isUnbounded({ flags }: Pick<SummaryRow, 'flags'>): boolean {
-  return flags.some((flag) => /^(UNSTABLE|INFINITE=|AMONG-FAILURES)/.test(flag))
+  return hasFlag(flags, 'UNSTABLE', 'AMONG-FAILURES') || numberIn(flags, 'INFINITE') !== undefined
 }
 
 const notAboveZero = 'are not positive (log axis)'

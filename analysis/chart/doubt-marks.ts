@@ -2,6 +2,8 @@
  * Marks on estimates, which show their state: rough, overloaded or invalid. Each stands beside its point, where it
  * covers least.
  */
+import type { FlagName } from '../flag-table.ts'
+import { hasFlag, numberIn, withoutFlags } from '../flags.ts'
 import { smallest } from '../../models/framework/values/extremes.ts'
 import { isShare } from '../metric-kind.ts'
 import type { MetricDescription } from '../record.ts'
@@ -61,7 +63,7 @@ export function stateIn(rows: readonly (ChartRow | undefined)[]): Doubts {
 /** The row of a percentile as it stands for all its observations, whose band shows a thin tail. */
 export const ofObservations = (row: ChartRow): ChartRow => ({
   ...row,
-  flags: row.flags.filter((flag) => !flag.startsWith('FEWTAIL')),
+  flags: withoutFlags(row.flags, 'FEWTAIL'),
 })
 
 /**
@@ -73,22 +75,22 @@ export function withoutShownDoubts(chart: ChartSpec, row: ChartRow): ChartRow {
   const isOnY = metric !== chart.x || isDistribution(chart) || Boolean(chart.frontier)
   const hasInterval = isOnY && chart.kind !== 'heatmap' && chart.band !== 'none' && Number.isFinite(low)
   // Short runs excuse a broken law.
-  const needsFlags = flags.some((flag) => /^(RISING|FALLING|ADAPTING|LAW)/.test(flag))
+  const needsFlags = hasFlag(flags, 'RISING', 'FALLING', 'ADAPTING', 'LAW')
   const isNoWait = row.estimate === 0 && row.unit === 's'
-  if (!hasInterval || !(flags.includes('WIDE') || isNoWait) || needsFlags) return row
-  const shown = hasLogY(chart) ? ['SHORT'] : ['SHORT', 'FEW-EVENTS']
-  return { ...row, flags: flags.filter((flag) => !shown.includes(flag)) }
+  if (!hasInterval || !(hasFlag(flags, 'WIDE') || isNoWait) || needsFlags) return row
+  const shown: FlagName[] = hasLogY(chart) ? ['SHORT'] : ['SHORT', 'FEW-EVENTS']
+  return { ...row, flags: withoutFlags(flags, ...shown) }
 }
 
 /** Whether a row is a settled rate or share under overload. That is a result like any other, so it needs no arrow. */
 export const isSettledOverload = (metric: MetricDescription, row: ChartRow): boolean =>
   (metric.unit.endsWith('/s') || isShare(metric)) &&
   stateIn([row]).state === 'overloaded' &&
-  !row.flags.includes('SHORT')
+  !hasFlag(row.flags, 'SHORT')
 
-/** The flags of a row, without a bound that is too close to its estimate to be seen. */
-export const visibleFlags = ({ estimate, flags }: ChartRow): string[] =>
-  flags.filter((flag) => !(flag.startsWith('AT-') && Math.abs(Number(flag.split('=')[1]) - estimate) < visible))
+/** Whether a row has a bound that is far enough from its estimate to be seen. */
+export const hasVisibleBound = ({ estimate, flags }: ChartRow): boolean =>
+  Math.abs((numberIn(flags, 'AT-LEAST') ?? numberIn(flags, 'AT-MOST') ?? estimate) - estimate) >= visible
 
 /** The mark that a chart draws on a point, a box or a cell, if any. */
 export const marksOn = ({ doubts }: ChartSpec, { state }: Doubts): MarkKind[] =>

@@ -14,6 +14,7 @@
  * and maps to `map/`.
  * @module
  */
+import { hasFlag } from '../flags.ts'
 import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
 import { chartCaption, figureCaption, hiddenIn } from './caption.ts'
@@ -176,8 +177,7 @@ function readabilityWarnings(chart: ChartSpec, data: ChartData): string[] {
   const [hidden, all] = hiddenIn(chart, data)
   if (hidden > 0 && hidden === all) warnings.push(`its limits hide all values. ${bareNumbers}`)
   else if (isSqueezed(chart, data)) warnings.push(`its values fill less than 1 % of an axis. ${bareNumbers}`)
-  const unsettled =
-    data.observations && data.rows.some(({ flags }) => flags.some((flag) => flag.startsWith('UNSTABLE')))
+  const unsettled = data.observations && data.rows.some(({ flags }) => hasFlag(flags, 'UNSTABLE'))
   if (unsettled) warnings.push('a design point has no steady state, so its distribution depends on the run length.')
   const thin = data.rows.filter((row) => Number.isFinite(row.low) && row.replications < fewestBehindInterval)
   if (data.runs === undefined && chart.kind !== 'heatmap' && chart.band !== 'none' && thin.length > 0) {

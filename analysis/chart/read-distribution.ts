@@ -14,7 +14,7 @@ import { withUnit } from './text.ts'
 import { axisUnit, ownLabel, type ShownUnit } from './units.ts'
 import { step } from './scales.ts'
 import { unendedCount } from '../unended.ts'
-import { numberIn } from '../doubts.ts'
+import { numberIn } from '../flags.ts'
 import { toDigits } from '../../models/framework/values/numbers.ts'
 
 /** Fewest runs behind a band, as behind any interval. */

@@ -1,3 +1,4 @@
+import { hasCollapsed } from '../flags.ts'
 import { needsEvenSteps } from './by-key.ts'
 import type { MeasuredPoint } from '../csv/measured.ts'
 import type { RunRow } from '../csv/run-row.ts'
@@ -155,7 +156,7 @@ export function readEstimates(
     const runsAt = ({ series: label, x: at }: ChartPoint): RunValue[] => {
       const { places } = placed.find(({ selection }) => selection.label === label)!
       // A few values of short runs can form two groups by chance, so some run of the curve must have collapsed.
-      if (!places.some(([, one]) => one?.flags.some((flag) => flag.startsWith('OVERLOADED=')))) return []
+      if (!places.some(([, one]) => hasCollapsed(one?.flags ?? []))) return []
       const [, row] = places.find(([one]) => one === at)!
       const mine = (runsByPoint ??= Map.groupBy(runs(), ({ point }) => point)).get(row!.point) ?? []
       return mine.map(({ replication, responses }) => ({ replication, y: responses[row!.metric]! * unit.factor }))

@@ -9,7 +9,8 @@
  * @module
  */
 import type { ExactValue } from '../csv/formulas-text.ts'
-import { isUnobserved, numberIn, reachesFailures } from '../doubts.ts'
+import type { FlagName } from '../flag-table.ts'
+import { hasBareFlag, hasCollapsed, hasFlag, isUnobserved, numberIn, reachesFailures, withoutFlags } from '../flags.ts'
 import { AnalysisError } from '../errors.ts'
 import { quantileOverRuns, valuesOf, linearised } from '../estimate.ts'
 import type { RunRecord, StudyDescription } from '../record.ts'
@@ -322,18 +323,17 @@ function checkPlace(
   }
   const unbounded = boundedByClaim(known, weights, operator)
   if (unbounded !== undefined) {
-    const why = unbounded.flags.includes('OVERLOADED')
+    const why = hasBareFlag(unbounded.flags, 'OVERLOADED')
       ? 'grows without bound: more work arrives than can be done'
       : 'is infinite by its closed form'
     return { ...means, verdict: 'FAIL', reason: `${unbounded.metric} ${why}` }
   }
   const plain = comparePairs(lefts, rights, operator, options)
-  const unstable = known.find(({ evidence }) => evidence.flags.some((flag) => /^(UNSTABLE|OVERLOADED)/.test(flag)))
-    ?.evidence.metric
+  const unstable = known.find(({ evidence }) => hasFlag(evidence.flags, 'UNSTABLE', 'OVERLOADED'))?.evidence.metric
   // More replications would only compare two queues that are still growing.
   if (plain.verdict === 'UNDECIDED' && unstable !== undefined)
     return { ...means, verdict: 'UNDECIDED', reason: `${unstable} has no steady state; ${ifUnstable}` }
-  const growing = known.find(({ evidence: { unit, flags } }) => unit === 's' && flags.includes('RISING'))?.evidence
+  const growing = known.find(({ evidence: { unit, flags } }) => unit === 's' && hasFlag(flags, 'RISING'))?.evidence
     .metric
   const longer = remedy(known, meant, growing !== undefined)
   if (plain.verdict === 'UNDECIDED' && growing !== undefined)
@@ -388,11 +388,9 @@ function amongFailures(
   const i = known.findIndex(({ evidence }) => reachesFailures(evidence.flags))
   const { metric, flags, isDerived } = known[i]!.evidence
   const isInDoubt = ({ evidence }: Known, j: number): boolean =>
-    evidence.flags.some((flag) =>
-      /^(FEW-REPLICATIONS|MISTAKE|SHORT|CENSORED|UNSTABLE|OVERLOADED|INFINITE)/.test(flag),
-    ) ||
+    hasFlag(evidence.flags, 'FEW-REPLICATIONS', 'MISTAKE', 'SHORT', 'CENSORED', 'UNSTABLE', 'OVERLOADED', 'INFINITE') ||
     (j !== i && reachesFailures(evidence.flags))
-  if (!flags.includes('AMONG-FAILURES') || isDerived || weights[i] === 0 || known.some(isInDoubt))
+  if (!hasFlag(flags, 'AMONG-FAILURES') || isDerived || weights[i] === 0 || known.some(isInDoubt))
     return {
       verdict: 'UNDECIDED',
       reason: `${metric} may fall among the failed requests; claim a lower percentile, or the success rate`,
@@ -408,12 +406,12 @@ function boundedByClaim(
   operator: Relation['operator'],
 ): Evidence | undefined {
   const mayGrow = ({ evidence }: Known): boolean =>
-    evidence.flags.some((flag) => /^(OVERLOADED|UNSTABLE|INFINITE|CENSORED|RISING)/.test(flag))
+    hasFlag(evidence.flags, 'OVERLOADED', 'UNSTABLE', 'INFINITE', 'CENSORED', 'RISING')
   return known.find(({ evidence }, i) => {
     const sign = Math.sign(weights[i]!)
     const isLimited = operator === '==' ? sign !== 0 : sign === (operator.startsWith('<') ? 1 : -1)
     const isOffset = known.some((other, j) => sign * weights[j]! < 0 && mayGrow(other))
-    const isInfinite = evidence.flags.includes('OVERLOADED') || evidence.flags.includes('INFINITE')
+    const isInfinite = hasBareFlag(evidence.flags, 'OVERLOADED') || hasBareFlag(evidence.flags, 'INFINITE')
     return isInfinite && evidence.isDerived !== true && isLimited && !isOffset
   })?.evidence
 }
@@ -423,8 +421,7 @@ function remedy(known: readonly Known[], points: readonly Point[], isGrowing: bo
   const remarks = points.flatMap(({ runs }) => [...runs.values()].flatMap((run) => run.remarks ?? []))
   const link = remarks.find(({ kind, load }) => kind === 'censored' && load !== undefined)?.subject
   if (link !== undefined) return `needs a lower load or more bandwidth, since ${link} is overloaded`
-  const hasCollapsed = known.some(({ evidence }) => evidence.flags.some((flag) => flag.startsWith('OVERLOADED=')))
-  if (hasCollapsed || remarks.some(({ kind }) => kind === 'unstable'))
+  if (known.some(({ evidence }) => hasCollapsed(evidence.flags)) || remarks.some(({ kind }) => kind === 'unstable'))
     return 'needs a lower load, since more work arrives than can be done'
   if (remarks.some(({ overstates }) => overstates)) return 'needs a warm-up of 0 s, since the runs end by themselves'
   return `needs longer runs, such as ${nextRun(known, points)}${isGrowing ? ', or a lower load if it is overloaded' : ''}`
@@ -432,8 +429,7 @@ function remedy(known: readonly Known[], points: readonly Point[], isGrowing: bo
 
 /** The run to try next for the first term in doubt. */
 function nextRun(known: readonly Known[], points: readonly Point[]): string {
-  const flagged = (flag: string): number =>
-    known.findIndex(({ evidence }) => evidence.flags.some((one) => one.startsWith(flag)))
+  const flagged = (name: FlagName): number => known.findIndex(({ evidence }) => hasFlag(evidence.flags, name))
   const short = flagged('SHORT')
   const { runs } = points[short >= 0 ? short : Math.max(0, flagged('CENSORED'))]!
   return longerRun([...runs.values()], short >= 0)
@@ -489,7 +485,7 @@ function knownOf(
   const { quantile, best, kind, derived } = described ?? {}
   const ifEnded = { high: Infinity, ...(!keepsBound(described) && { low: -Infinity }) }
   const drifts = rows.some(
-    (one) => derived?.uses.includes(one.metric) && one.flags.some((flag) => /^(ADAPTING|RISING|FALLING)/.test(flag)),
+    (one) => derived?.uses.includes(one.metric) && hasFlag(one.flags, 'ADAPTING', 'RISING', 'FALLING'),
   )
   // Short runs that have settled make up for their length by their number.
   const needed = [...runs.values()].map(
@@ -499,7 +495,7 @@ function knownOf(
     !drifts &&
     needed.every((count = Infinity) => count <= values.length) &&
     unsettledBacklogs([...runs.values()]).length === 0
-  const flags = isMadeUp ? all.filter((flag) => flag !== 'SHORT') : all
+  const flags = isMadeUp ? withoutFlags(all, 'SHORT') : all
   const evidence = { metric: text, unit, estimate, low, high, confidence, replications: values.length, flags, ifEnded }
   const isDerived = derived !== undefined
   if (derived?.overRuns !== undefined) {

@@ -4,7 +4,16 @@
  * gets the two-sided tests: it passes if it stays the same, and is INCONCLUSIVE if it changes.
  */
 import { flagsBacklogs } from '../upgrade/unrecorded.ts'
-import { doubtsIn, isCutOff, reachesFailures, unansweredOf } from '../doubts.ts'
+import type { FlagName } from '../flag-table.ts'
+import {
+  flagsInEffect,
+  hasCollapsed,
+  hasFlag,
+  isCutOff,
+  reachesFailures,
+  unansweredOf,
+  withoutFlags,
+} from '../flags.ts'
 import { AnalysisError } from '../errors.ts'
 import type { MetricDescription, RunRecord } from '../record.ts'
 import type { CompareVerdict, Finding } from './compare-metric.ts'
@@ -109,7 +118,7 @@ export function hiddenFailures(
 
 /** Whether the runs of a design point have found a mistake in the user's model. */
 export const hasMistake = ({ summary }: Side, [run]: readonly RunRecord[]): boolean =>
-  summary?.get(run!.point)?.some(({ flags }) => doubtsIn(flags).includes('MISTAKE')) === true
+  summary?.get(run!.point)?.some(({ flags }) => hasFlag(flags, 'MISTAKE')) === true
 
 const isSameSetting = ({ a: [a], b: [b] }: MatchedPoint): boolean =>
   Object.entries(a!.parameters).every(([name, value]) => (b!.parameters[name] ?? value) === value)
@@ -117,11 +126,13 @@ const isSameSetting = ({ a: [a], b: [b] }: MatchedPoint): boolean =>
 const failed = (runs: readonly RunRecord[]): number => runs.filter(({ stop }) => stop === 'error').length
 
 /** The flags of a design point, or of one of its metrics, under which numbers look better than the system is. */
-function backlogsOf({ summary }: Side, [run]: readonly RunRecord[], metric?: string): string[] {
+function backlogsOf({ summary }: Side, [run]: readonly RunRecord[], metric?: string): FlagName[] {
   const rows = summary?.get(run!.point)?.filter((row) => row.metric === (metric ?? row.metric)) ?? []
   // A collapse has other flags too, and is judged by them.
-  const doubts = rows.flatMap(({ flags }) => doubtsIn(flags.filter((flag) => !flag.startsWith('OVERLOADED='))))
+  const names = rows.flatMap(({ flags }) =>
+    flagsInEffect(hasCollapsed(flags) ? withoutFlags(flags, 'OVERLOADED') : flags),
+  )
   // A percentile among the failures says nothing of other metrics.
-  const concerning = metric === undefined ? doubts.filter((one) => !reachesFailures([one])) : doubts
-  return concerning.filter((one) => one === 'UNSTABLE' || isCutOff([one]))
+  const concerning = metric === undefined ? names.filter((name) => !reachesFailures([name])) : names
+  return concerning.filter((name) => name === 'UNSTABLE' || isCutOff([name]))
 }

@@ -2,7 +2,7 @@
 import { latexText } from '../chart/latex.ts'
 import { inWords } from '../chart/text.ts'
 import { withSmall } from '../chart/wording.ts'
-import { isUnobserved, unansweredOf } from '../doubts.ts'
+import { isUnobserved, unansweredOf } from '../flags.ts'
 import type { Manifest } from '../manifest.ts'
 import { list, many, quoted, shortName } from '../words.ts'
 import type { Factor, ShownParameter, StudyDescription } from '../record.ts'

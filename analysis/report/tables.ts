@@ -1,4 +1,4 @@
-import { isUnobserved, unobservedText } from '../doubts.ts'
+import { isUnobserved, unobservedText } from '../flags.ts'
 import { formatLevel, formatValue, unitIn } from '../format.ts'
 import { clippedTo, limitsOfRows } from '../possible.ts'
 import type { Manifest } from '../manifest.ts'

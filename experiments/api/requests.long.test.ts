@@ -1,7 +1,7 @@
 // Requests by every route: an answer is right or flagged, and no false claim passes. The right values are worked out beside each case.
 import { describe, expect, it } from 'vitest'
+import { flagsInEffect, mayBeBiased } from '../../analysis/flags.ts'
 import { checkClaims } from '../../analysis/claims/check-claims.ts'
-import { doubtsIn } from '../../analysis/doubts.ts'
 import { lengthAdvice } from '../../analysis/longer-runs.ts'
 import { Resource } from '../../engine/index.ts'
 import { count, defineModel, rate, times } from '../../models/framework/model/definition.ts'
@@ -14,7 +14,7 @@ async function ask(study: object) {
   const row = (name: string) => summary.find(({ metric }) => metric === name)!
   return {
     row,
-    doubts: (name: string) => doubtsIn(row(name).flags),
+    doubts: (name: string) => flagsInEffect(row(name).flags).filter((flag) => mayBeBiased([flag])),
     check: (claim: string) =>
       checkClaims(description, runs, [{ claim, expect: claim }], '', readClaim, summary)[0]!.verdict,
     advice: lengthAdvice(description, summary, runs),

@@ -1,7 +1,7 @@
 // Collapses, and the runs that rough design points get.
 import { describe, expect, it } from 'vitest'
 import { checkClaims } from '../../analysis/claims/check-claims.ts'
-import { unansweredOf } from '../../analysis/doubts.ts'
+import { unansweredOf } from '../../analysis/flags.ts'
 import { lengthAdvice } from '../../analysis/longer-runs.ts'
 import { gravestState } from '../../analysis/state.ts'
 import { Resource } from '../../engine/index.ts'

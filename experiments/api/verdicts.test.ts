@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { checkClaims } from '../../analysis/claims/check-claims.ts'
 import { compareRuns } from '../../analysis/compare/compare.ts'
-import { unansweredOf } from '../../analysis/doubts.ts'
+import { unansweredOf } from '../../analysis/flags.ts'
 import { arrivals, Resource } from '../../engine/index.ts'
 import { amount, count, defineModel } from '../../models/framework/model/definition.ts'
 import { lintSummary } from '../checks/lint/lint.ts'

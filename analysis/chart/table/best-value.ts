@@ -1,4 +1,5 @@
-import { doubtsIn, isTooLow, numberIn } from '../../doubts.ts'
+import type { FlagName } from '../../flag-table.ts'
+import { hasFlag, isTooLow, mayBeBiased, numberIn, withoutFlags } from '../../flags.ts'
 import type { Best } from '../../metric-kind.ts'
 import { boundOfRareShare } from '../../state.ts'
 import { proportionInterval } from '../../statistics/proportion.ts'
@@ -16,13 +17,15 @@ export interface Contest {
   readonly barred: ReadonlySet<string>
 }
 
-/** Flags that speak only of the width of an interval, for which a test allows. */
-const ofWidth = /^(WIDE|GAIN|TARGET-MISSED)/
-const ofRareEvents = /^(AT-|FEW-EVENTS)/
-
 /** The bound that takes the place of the interval of a share with few events or none. */
 const boundOf = (row: SummaryRow): number | undefined =>
   boundOfRareShare(row) ?? numberIn(row.flags, 'AT-LEAST') ?? numberIn(row.flags, 'AT-MOST')
+
+/** Whether the test allows for all flags of a row: they concern only the width of its interval, or its bound. */
+function isTestable(row: ChartRow): boolean {
+  const ofBound: FlagName[] = boundOf(row.ratio?.of ?? row) === undefined ? [] : ['AT-LEAST', 'AT-MOST', 'FEW-EVENTS']
+  return withoutFlags(row.flags, 'WIDE', 'GAIN', 'TARGET-MISSED', ...ofBound).length === 0
+}
 
 /**
  * The estimates that are significantly better than each other one of their contest. All two-sided tests together have the
@@ -40,9 +43,8 @@ export function significantlyBest(
   const beats = (a: SummaryRow, b: SummaryRow, best: Best): boolean => {
     if (isUnbounded(b)) return best === 'smallest' && b.unit === 's'
     // A rival in doubt may be better than it looks, unless its bias is known to flatter it.
-    const mayBeBiased =
-      doubtsIn(b.flags).length > 0 || (numberIn(b.flags, 'FAILED') ?? numberIn(b.flags, 'MISSING')) !== undefined
-    const isInDoubt = mayBeBiased && !(best === 'smallest' && isTooLow(b))
+    const isFlagged = mayBeBiased(b.flags) || hasFlag(b.flags, 'FAILED', 'MISSING')
+    const isInDoubt = isFlagged && !(best === 'smallest' && isTooLow(b))
     const [lower, upper] = best === 'smallest' ? [a, b] : [b, a]
     const gap = upper.estimate - lower.estimate
     if (isInDoubt || !(gap > 1e-9 * Math.abs(upper.estimate))) return false
@@ -55,9 +57,7 @@ export function significantlyBest(
   const wins = (row: ChartRow, { best, rows, barred }: Contest): boolean =>
     Number.isFinite(row.estimate) &&
     !barred.has(row.point) &&
-    row.flags.every(
-      (flag) => ofWidth.test(flag) || (ofRareEvents.test(flag) && boundOf(row.ratio?.of ?? row) !== undefined),
-    ) &&
+    isTestable(row) &&
     rows.every((other) => other === row || beats(row.ratio?.of ?? row, other.ratio?.of ?? other, best))
   return new Set(open.flatMap((contest) => contest.rows.find((row) => wins(row, contest)) ?? []))
 }

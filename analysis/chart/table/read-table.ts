@@ -7,7 +7,8 @@
  * measurements are left out.
  * @module
  */
-import { mayBeWrong, unansweredOf, wrongOf } from '../../doubts.ts'
+import { flagTable } from '../../flag-table.ts'
+import { flagsInEffect, flagWith, mayBeWrong, numberIn, unansweredOf, withoutFlags, wrongOf } from '../../flags.ts'
 import { AnalysisError } from '../../errors.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'
 import { formatEstimate } from '../../format.ts'
@@ -62,23 +63,17 @@ export interface TableData {
   readonly cells: readonly (readonly TableCell[])[]
 }
 
-const stateNotes: Readonly<Record<string, string>> = {
+const stateNotes = {
   rough: 'Rough: needs longer runs, or more of them.',
   overloaded: 'Overloaded.',
   invalid: 'Invalid: a run has failed, or the model or its network gives a wrong value.',
-}
+} as const
 
-/** The flags that no state covers, and that get a footnote. */
-const remarks: Readonly<Record<string, string>> = {
-  'MIXED-CODE': 'From runs of different code versions.',
-  COVERS: 'The most extreme run, which has no interval.',
-}
-
-/** What the footnotes of a value are about: its state and its remarks. */
+/** The footnotes of a value: that of its state, then those of its flags. */
 function notesOn(row: ChartRow): string[] {
   const { state } = stateIn([row])
-  const flags = Object.keys(remarks).filter((name) => row.flags.some((flag) => flag.split('=')[0] === name))
-  return [...(state ? [state] : []), ...flags]
+  const ofFlags = flagsInEffect(row.flags).flatMap((name) => flagTable[name].footnote ?? [])
+  return state === undefined ? ofFlags : [stateNotes[state], ...ofFlags]
 }
 
 /** @throws AnalysisError when the table names something that the study lacks, or two design points would share a cell. */
@@ -121,8 +116,8 @@ export function readTable(
     study,
     pairingOf(readable(sources.runs)),
   )
-  const flags = [...new Set(rows.flatMap((row) => notesOn(row)))]
-  const markOf = (flag: string): string => String.fromCodePoint(97 + flags.indexOf(flag))
+  const notes = [...new Set(rows.flatMap(notesOn))]
+  const markOf = (note: string): string => String.fromCodePoint(97 + notes.indexOf(note))
   const possible = limitsOfRows(shown.metrics, rows, () => readable(sources.runs))
   const cell = (row: ChartRow | undefined, unit: ShownUnit): TableCell =>
     row === undefined
@@ -154,10 +149,7 @@ export function readTable(
     size: chart.size,
     title: title!,
     method: method.join(' '),
-    footnotes: flags.map((flag) => ({
-      mark: markOf(flag),
-      text: stateNotes[flag] ?? remarks[flag]!,
-    })),
+    footnotes: notes.map((text) => ({ mark: markOf(text), text })),
     xTitle: columns.factorTitle(chart.x),
     xLabels: columns.labels(chart.x),
     metrics: blocks.map(({ name, unit }) => columns.title(name, unit) + (chart.baseline ? ' (normalised)' : '')),
@@ -202,9 +194,11 @@ function inUnit(
   if (Number.isNaN(row.estimate)) return { row, value: isUnbounded(row) && row.unit === 's' ? '∞' : '–', rest: '' }
   // The bounds are those that the terminal prints. That of a share is in its base unit, and none is a bound of a ratio.
   const stated = given.ratio === undefined ? withRareBound(withCensoredBound(given, metrics)) : given
-  const flags = stated.flags
-    .filter((flag) => given.ratio === undefined || !flag.startsWith('AT-'))
-    .map((flag) => flag.replace(/(?<=^AT-\w+=).*/, (bound) => String(Number(bound) * factor)))
+  const scaledBounds = (['AT-LEAST', 'AT-MOST'] as const).flatMap((name) => {
+    const bound = numberIn(stated.flags, name)
+    return bound === undefined || given.ratio !== undefined ? [] : flagWith(name, bound * factor)
+  })
+  const flags = [...withoutFlags(stated.flags, 'AT-LEAST', 'AT-MOST'), ...scaledBounds]
   const clipped = clippedTo(scaledLimits(limits, factor), row, row.estimate)
   const text = formatEstimate(
     { ...clipped, estimate: stated.estimate * factor, flags },

@@ -1,4 +1,5 @@
 // When an answer is wrong, flagged or ample, and how many of each the bench accepts.
+import { numberIn } from '../../../analysis/flags.ts'
 import { boundOfRareShare, stateOf } from '../../../analysis/state.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { markdownTable } from '../../../models/framework/catalogue/readme.ts'
@@ -57,7 +58,7 @@ export function expectationOf(queue: Queue, truths: QueueTruth, metric: keyof Qu
 /** The longer side of the interval, or the distance to the bound of a rare event; 0 without either. */
 export function halfWidthOf(row: Estimate): number {
   const { estimate, low, high, flags } = row
-  const bound = flags.find((flag) => flag.startsWith('AT-'))?.split('=')[1] ?? boundOfRareShare(row)
+  const bound = numberIn(flags, 'AT-LEAST') ?? numberIn(flags, 'AT-MOST') ?? boundOfRareShare(row)
   if (bound !== undefined) return Math.abs(Number(bound) - estimate)
   return Math.max(high - estimate, estimate - low) || 0
 }

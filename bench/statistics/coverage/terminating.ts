@@ -1,4 +1,5 @@
 /** Intervals of terminating runs, against true values that owe nothing to the simulator's models. */
+import { hasFlag } from '../../../analysis/flags.ts'
 import { meanInterval } from '../../../analysis/statistics/mean-interval.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { math, Simulation } from '../../../engine/index.ts'
@@ -86,9 +87,7 @@ export async function* terminatingCases(repetitions: number): AsyncGenerator<Cov
       const study = await parseStudy({ name: 'terminating', file: 'terminating.yaml' }, text)
       const runs = planOf(study).specs.map((spec) => runSpec(study.model, spec))
       for (const { metric, low, high, flags } of findingsOf(study, runs).summary)
-        intervals
-          .get(metric)!
-          .push(flags.some((flag) => /^(CENSORED|SHORT)/.test(flag)) ? { low: NaN, high: NaN } : { low, high })
+        intervals.get(metric)!.push(hasFlag(flags, 'CENSORED', 'SHORT') ? { low: NaN, high: NaN } : { low, high })
     }
     for (const [metric, truth] of Object.entries(truths)) {
       const reference = references[metric] ?? 0.95

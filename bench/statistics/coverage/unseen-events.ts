@@ -1,4 +1,5 @@
 /** The bounds of shares whose event no run has seen: how often they hold, and how far they are from the binomial bound. */
+import { numberIn } from '../../../analysis/flags.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { boundOfNone } from '../../../analysis/statistics/proportion.ts'
 import { runSpec } from '../../../experiments/run/executor/run-spec.ts'
@@ -118,7 +119,7 @@ export async function* unseenEventCases(repetitions: number): AsyncGenerator<Cov
       const runs = planOf(study).specs.map((spec) => runSpec(study.model, spec))
       const { estimate, flags } = findingsOf(study, runs).summary.find((row) => row.metric === metric)!
       const ofEvent = (share: number): number => (metric.endsWith('success') ? 1 - share : share)
-      const bound = flags.find((flag) => flag.startsWith('AT-'))?.split('=')[1]
+      const bound = numberIn(flags, 'AT-LEAST') ?? numberIn(flags, 'AT-MOST')
       shares.push(ofEvent(estimate))
       bounds.push(bound === undefined ? NaN : ofEvent(Number(bound)))
     }

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
+import { hasFlag } from '../../../analysis/flags.ts'
 import { parseSummary } from '../../../analysis/csv/summary-text.ts'
 import { studentQuantile } from '../../../analysis/statistics/student-t.ts'
 import { pointsOf } from '../../../experiments/study/design/plan.ts'
@@ -40,7 +41,7 @@ export async function compareStudy(name: string): Promise<{ points: number; answ
     const point = description.factors.map((factor) => `${factor.name}=${parameters[factor.name]}`).join(' ')
     const rows = published?.filter((row) => row.point === id)
     // Runs that are flagged as too short for their load do not estimate the long run: they are made again, ten times as long.
-    const longer = rows?.some(({ flags }) => flags.includes('SHORT')) === true ? 10 : 1
+    const longer = rows?.some(({ flags }) => hasFlag(flags, 'SHORT')) === true ? 10 : 1
     if (rows !== undefined && longer === 1) return publishedPairs(rows, formulas).map((pair) => ({ ...pair, point }))
     const window = { warmUp: longer * description.warmUp, horizon: longer * description.horizon }
     const system = published === undefined ? relative(packageRoot, name) : name

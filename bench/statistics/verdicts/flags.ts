@@ -1,5 +1,5 @@
 /** How often the runs of queues are flagged, when they are written without `laws` and closed forms. */
-import { doubtsIn } from '../../../analysis/doubts.ts'
+import { mayBeBiased } from '../../../analysis/flags.ts'
 import { arrivals, Resource, Simulation } from '../../../engine/index.ts'
 import { sweep } from '../../../experiments/api/index.ts'
 import { amount, boolean, count, defineModel } from '../../../models/framework/model/definition.ts'
@@ -59,7 +59,7 @@ async function isFlagged(
   const { estimate, flags } = summary[0]!
   // Pollaczek-Khinchine.
   const truth = 1 + ((constant ? 0.5 : 1) * load) / (1 - load)
-  return name === 'under half the truth' && estimate >= truth / 2 ? undefined : doubtsIn(flags).length > 0
+  return name === 'under half the truth' && estimate >= truth / 2 ? undefined : mayBeBiased(flags)
 }
 
 /** @param cases of each kind with one queue; a thousand queues get a tenth as many */

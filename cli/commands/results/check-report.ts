@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { hasFlag } from '../../../analysis/flags.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { checkClaims, type CheckedClaim, type CheckedPlace } from '../../../analysis/claims/check-claims.ts'
 import { readClaims, type StudyClaim } from '../../../analysis/claims/claim.ts'
@@ -69,7 +70,7 @@ function checkStudy(
   const runs = withRatioTerms(study, readSomeRecords(ofRuns, study))
   const file = join(results.folder, 'summary.csv')
   const summary = existsSync(file) ? readSummary(file, { study }) : undefined
-  const isFlagged = summary?.some(({ flags }) => flags.some((flag) => /^(SHORT|MISTAKE|CENSORED)/.test(flag))) === true
+  const isFlagged = summary?.some(({ flags }) => hasFlag(flags, 'SHORT', 'MISTAKE', 'CENSORED')) === true
   const hasLinks = study.metrics.some(({ name }) => name === 'network.maxUtilisation')
   const remarked = isFlagged || hasLinks ? withRemarks(study, runs, results.folder) : runs
   const formulas = join(results.folder, 'formulas.csv')

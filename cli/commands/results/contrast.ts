@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Contrast } from '../../../analysis/contrast.ts'
-import { unansweredOf, wrongOf } from '../../../analysis/doubts.ts'
+import { unansweredOf, wrongOf } from '../../../analysis/flags.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'
 import { formatEstimate, formatLevel, formatValue, inPoints, unitIn } from '../../../analysis/format.ts'
 import { many } from '../../../analysis/words.ts'

@@ -1,5 +1,5 @@
 /** Prints the warnings about a study: what its settings show before any run, and what its runs remarked. */
-import { numberIn } from '../../../analysis/doubts.ts'
+import { numberIn } from '../../../analysis/flags.ts'
 import { lengthAdvice } from '../../../analysis/longer-runs.ts'
 import { many } from '../../../analysis/words.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'

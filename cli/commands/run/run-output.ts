@@ -1,5 +1,5 @@
 import { runsText } from '../../../analysis/csv/runs-text.ts'
-import { isUnobserved, unobservedText } from '../../../analysis/doubts.ts'
+import { isUnobserved, unobservedText, withoutFlags } from '../../../analysis/flags.ts'
 import { withWrongAnswers } from '../../../analysis/wrong-answers.ts'
 import { displayUnit, formatLevel, formatValue, unitIn } from '../../../analysis/format.ts'
 import { toJson } from '../../../analysis/json.ts'
@@ -136,7 +136,7 @@ export function asTable(study: SingleRunStudy, findings: Findings, replay?: numb
       ...(withTheory ? [theory.has(metric) ? theoryText(theory.get(metric)!, unit) : ''] : []),
       ...(withFormulas ? formulaCells(formulas, metric, unit, theory.get(metric)) : []),
       // The note on the runs says that there are too few.
-      stateText({ ...row, flags: row.flags.filter((flag) => flag !== 'FEW-REPLICATIONS') }),
+      stateText({ ...row, flags: withoutFlags(row.flags, 'FEW-REPLICATIONS') }),
     ]
   })
   if (first.length > 0 && first.length < rows.length) rows.splice(first.length, 0, [])

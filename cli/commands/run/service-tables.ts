@@ -1,4 +1,4 @@
-import { isTooLow, unansweredOf } from '../../../analysis/doubts.ts'
+import { isTooLow, unansweredOf } from '../../../analysis/flags.ts'
 import { boundIn } from '../../../analysis/few-events.ts'
 import { formatEstimate, formatValue } from '../../../analysis/format.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'

@@ -1,5 +1,5 @@
 /** Which metrics the table of `run` shows first, and which it leaves out unless they are asked for. */
-import { isCutOff } from '../../../analysis/doubts.ts'
+import { hasFlag, isCutOff } from '../../../analysis/flags.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { SingleRunStudy } from '../../../experiments/study/run-settings/single-run.ts'
 import { declaredName } from '../../../analysis/levels.ts'
@@ -23,14 +23,14 @@ const refinements: ReadonlyMap<string, string> = new Map([
 
 /** Whether a metric is the utilisation of something that had no work. Its bound, which is made for rare events, says nothing. */
 export const isIdle = (metric: string, flags: readonly string[]): boolean =>
-  /(utilisation|busiest|working)$/i.test(metric) && flags.length === 1 && flags[0]!.startsWith('AT-MOST')
+  /(utilisation|busiest|working)$/i.test(metric) && flags.length === 1 && hasFlag(flags, 'AT-MOST')
 
 /** Whether a metric counts the requests in flight at the end of healthy runs: they are few, or all others have succeeded. */
 function isUsualBacklog({ metric, flags }: SummaryRow, all: readonly SummaryRow[]): boolean {
   if (!metric.endsWith('.unfinished')) return false
   const success = all.find((row) => row.metric === metric.replace(/unfinished$/, 'success'))
-  const hasBacklog = all.some((row) => isCutOff(row.flags) || row.flags.includes('UNSTABLE'))
-  return !hasBacklog && (success?.estimate === 1 || flags.includes('FEW-EVENTS'))
+  const hasBacklog = all.some((row) => isCutOff(row.flags) || hasFlag(row.flags, 'UNSTABLE'))
+  return !hasBacklog && (success?.estimate === 1 || hasFlag(flags, 'FEW-EVENTS'))
 }
 
 /**

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { Option } from 'commander'
+import { hasFlag } from '../../../analysis/flags.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { Judgement } from '../../../experiments/run/precision/until-best.ts'
 import { assignments } from '../../options/assignments.ts'
@@ -172,7 +173,7 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   reportFailures(result)
   const candidates = new Set(rows.filter(({ isOut }) => !isOut).map(({ point }) => point))
   const isLacking = (row: SummaryRow): boolean =>
-    row.metric === metric && candidates.has(row.point) && row.flags.some((flag) => /^(MISSING|FAILED)=/.test(flag))
+    row.metric === metric && candidates.has(row.point) && hasFlag(row.flags, 'MISSING', 'FAILED')
   if (result.summary.some(isLacking))
     warn(`Some runs of the remaining candidates have no ${metric} and are not compared (see summary.csv).`)
   const { leftOut } = await import('../../../analysis/judge.ts')

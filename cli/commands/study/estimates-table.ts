@@ -8,7 +8,7 @@ import type { ChartSpec } from '../../../analysis/chart/chart-spec.ts'
 import { byFactors } from '../../../analysis/chart/check-chart.ts'
 import { unitsFor } from '../../../analysis/chart/units.ts'
 import { entryOf } from '../../../analysis/chart/wording.ts'
-import { mayBeWrong, unansweredOf, wrongOf } from '../../../analysis/doubts.ts'
+import { hasFlag, mayBeWrong, unansweredOf, withoutFlags, wrongOf } from '../../../analysis/flags.ts'
 import { gravestState, stateOf } from '../../../analysis/state.ts'
 import { formatByState, reasonOf, stateCount } from '../../../analysis/state-words.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'
@@ -110,7 +110,7 @@ function levelLines(study: AnyStudy, { rows }: Shown): string[] {
 }
 
 function missedTargets(cells: readonly Cell[]): string[] {
-  const names = cells.flatMap(({ row }) => (row.flags.includes('TARGET-MISSED') ? declaredName(row.metric) : []))
+  const names = cells.flatMap(({ row }) => (hasFlag(row.flags, 'TARGET-MISSED') ? declaredName(row.metric) : []))
   const text = `${many(names.length, 'value')} of ${list([...new Set(names)])} missed the target for precision; raise run.replications.max.`
   return names.length > 0 ? [text] : []
 }
@@ -124,7 +124,7 @@ function stateLines({ description }: AnyStudy, cells: readonly Cell[], shown: Sh
   const isAll = description.metrics.length <= few.metrics
   const inView = cells.filter(
     ({ row, metric }) =>
-      isAll || shown.metrics.includes(metric) || drawn.includes(row.metric) || row.flags.includes('SHORT'),
+      isAll || shown.metrics.includes(metric) || drawn.includes(row.metric) || hasFlag(row.flags, 'SHORT'),
   )
   const rows = inView.map(({ row }) => row)
   const step = nextStep(
@@ -300,7 +300,7 @@ function wholeText(study: AnyStudy, cell: Cell, style: Style): string {
 const isInColumn = ({ row }: Cell): boolean => wrongOf(row) === 0 && !mayBeWrong(row)
 
 function plainText(study: AnyStudy, cell: Cell, style: Style): string {
-  const flags = cell.row.flags.filter((flag) => !(isInColumn(cell) && flag.startsWith('UNANSWERED')))
+  const flags = isInColumn(cell) ? withoutFlags(cell.row.flags, 'UNANSWERED') : cell.row.flags
   return estimateText(study, cell, style, { ...cell.row, flags })
 }
 

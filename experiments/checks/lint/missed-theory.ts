@@ -1,3 +1,4 @@
+import { hasFlag } from '../../../analysis/flags.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'
 import { boundIn } from '../../../analysis/few-events.ts'
 import { formatEstimate, unitIn } from '../../../analysis/format.ts'
@@ -74,7 +75,8 @@ function missed(
     (row) =>
       row.method !== 'theory' &&
       row.low < row.high &&
-      !row.flags.some(isRough) &&
+      // These intervals are too narrow to judge by.
+      !hasFlag(row.flags, 'FEWTAIL', 'FEW-EVENTS') &&
       Number.isFinite(expected(row)?.value ?? NaN),
   )
   return compared.filter((row) => {
@@ -89,9 +91,6 @@ function missed(
     return Math.abs(nearest - estimate) > wider * (nearest < low ? estimate - low : high - estimate)
   })
 }
-
-/** Flags of an interval that is too narrow to judge by. */
-const isRough = (flag: string): boolean => /^FEW(TAIL|-EVENTS)/.test(flag)
 
 /** The rows of the design points that get no advice on their length. Such advice on a stated window is for all of them. */
 function withoutShort({ rules }: PlannedStudy, summary: readonly SummaryRow[]): readonly SummaryRow[] {

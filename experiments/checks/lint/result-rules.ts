@@ -1,7 +1,8 @@
 import { commandLine } from '../../../analysis/command-line.ts'
 import { savedMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
 import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
-import { type Doubt, doubtsIn, isCutOff, numberIn, unansweredOf } from '../../../analysis/doubts.ts'
+import { flagNames, flagTable } from '../../../analysis/flag-table.ts'
+import { flagsInEffect, hasCollapsed, hasFlag, isCutOff, unansweredOf } from '../../../analysis/flags.ts'
 import { largest, smallest } from '../../../models/framework/values/extremes.ts'
 import { declaredName } from '../../../analysis/levels.ts'
 import { many } from '../../../analysis/words.ts'
@@ -122,19 +123,6 @@ const harmfulReduction: LintRule = {
   },
 }
 
-/** The flags of runs that are too short, what each means, and what to do. */
-const ofShortRuns: readonly (readonly [Doubt, string, string])[] = [
-  ['SHORT', 'the runs are too short for the system to settle', 'Use a longer horizon.'],
-  [
-    'CENSORED',
-    'times are too low, or success rates too high, because many jobs still waited when the runs ended',
-    'Use a longer warm-up and horizon; times that keep growing with them mean overload.',
-  ],
-  ['MORE-THAN', 'a time had not ended in some runs', 'Use a longer horizon; it may never end.'],
-  ['FEWTAIL', 'a percentile rests on too few observations', 'Use a longer horizon, or more replications.'],
-  ['FEW-EVENTS', 'an estimate rests on too few events', 'Use a longer horizon.'],
-]
-
 /** Rules about what an earlier sweep found. They have nothing to say before there is one. */
 export const resultRules: readonly LintRule[] = [
   {
@@ -180,11 +168,13 @@ export const resultRules: readonly LintRule[] = [
       // The window of a terminating study is part of its question.
       const isFixed = study.description.terminating === true
       // No length helps after a collapse.
-      const curable = results?.summary.filter(({ flags }) => numberIn(flags, 'OVERLOADED') === undefined) ?? []
-      for (const [doubt, what, remedy] of ofShortRuns) {
-        const rows = curable.filter(({ flags }) => doubtsIn(flags).includes(doubt))
+      const curable = results?.summary.filter(({ flags }) => !hasCollapsed(flags)) ?? []
+      for (const name of flagNames) {
+        const { lint, remedy } = flagTable[name]
+        if (lint === undefined) continue
+        const rows = curable.filter(({ flags }) => flagsInEffect(flags).includes(name))
         const points = [...new Set(rows.map(({ factors }) => pointText(study, factors)))]
-        const text = `At ${many(points.length, 'design point')} ${what} (${doubt}): ${fewOf(points)}.${isFixed ? '' : ` ${remedy}`}`
+        const text = `At ${many(points.length, 'design point')} ${lint} (${name}): ${fewOf(points)}.${isFixed ? '' : ` ${remedy}`}`
         if (points.length > 0) report(path, text)
       }
     },
@@ -195,10 +185,10 @@ export const resultRules: readonly LintRule[] = [
     why: 'The confidence interval is wider than 10 % of the mean: run more replications.',
     find({ results }, report) {
       // More replications do not help where the runs are too short.
-      const isLong = ({ flags }: SummaryRow): boolean => !flags.includes('SHORT') && !isCutOff(flags)
+      const isLong = ({ flags }: SummaryRow): boolean => !hasFlag(flags, 'SHORT') && !isCutOff(flags)
       const missed = new Set(missedTheory(results?.summary ?? []))
       const rows = (results?.summary ?? []).filter(
-        (row) => row.flags.includes('WIDE') && isLong(row) && !missed.has(row),
+        (row) => hasFlag(row.flags, 'WIDE') && isLong(row) && !missed.has(row),
       )
       const metrics = [...new Set(rows.map(({ metric }) => metric))]
       const text = `${rows.length} estimates have a half-width above 10 % (${fewOf(metrics)}); add replications, or stop by precision.`

@@ -1,3 +1,4 @@
+import { hasFlag } from '../../../analysis/flags.ts'
 import { smallest } from '../../../models/framework/values/extremes.ts'
 import { many } from '../../../analysis/words.ts'
 import { fewestForInterval } from '../../../analysis/statistics/mean-interval.ts'
@@ -135,7 +136,7 @@ export const runRules: readonly LintRule[] = [
     why: 'When the load reaches or exceeds capacity there is no steady state, so the mean only reflects the length of the run.',
     find({ study, results }, report) {
       const flagged = new Set(
-        results?.summary.filter(({ flags }) => flags.includes('UNSTABLE')).map(({ point }) => point),
+        results?.summary.filter(({ flags }) => hasFlag(flags, 'UNSTABLE')).map(({ point }) => point),
       )
       const byResults = [...flagged].map((id) => {
         const row = results!.summary.find(({ point }) => point === id)!

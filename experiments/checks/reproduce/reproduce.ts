@@ -13,7 +13,7 @@ import { basename, join } from 'node:path'
 import { readLines, readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { runColumns } from '../../../analysis/csv/run-row.ts'
 import { runCells, runsText } from '../../../analysis/csv/runs-text.ts'
-import { numberIn } from '../../../analysis/doubts.ts'
+import { hasFlag, numberIn } from '../../../analysis/flags.ts'
 import { chartFiles, type Manifest, readManifest, resultsOf } from '../../../analysis/manifest.ts'
 import { hasText } from '../../../analysis/own-files.ts'
 import { paperFile, paperTexts } from '../../../analysis/pack/layout.ts'
@@ -403,7 +403,7 @@ export function resummarise(
     ({ point }) => repeated?.has(point) ?? true,
   )
   const checkable = before.filter(
-    ({ method, flags }) => repeated !== undefined || (method !== 'pooled+jackknife-t' && !flags.includes('UNSTABLE')),
+    ({ method, flags }) => repeated !== undefined || (method !== 'pooled+jackknife-t' && !hasFlag(flags, 'UNSTABLE')),
   )
   const wrong = checkable.flatMap((row) => {
     const text = difference(row, again.get(keyOf(row)))

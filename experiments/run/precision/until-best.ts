@@ -1,3 +1,4 @@
+import { hasFlag } from '../../../analysis/flags.ts'
 import { largest, smallest } from '../../../models/framework/values/extremes.ts'
 import type {
   MetricDescription,
@@ -98,7 +99,7 @@ export function untilBestVariant(search: BestSearch, judged: (judgement: Judgeme
       const records = [...Map.groupBy(runs, ({ point }) => point).values()]
       const points = records.map(([run]) => ({ id: run!.point, parameters: run!.parameters }))
       const notes = summary.flatMap(({ point, metric, flags }): PointNote[] =>
-        flags.includes('UNSTABLE') ? [{ point, metric, flag: 'UNSTABLE' }] : [],
+        hasFlag(flags, 'UNSTABLE') ? [{ point, metric, flag: 'UNSTABLE' }] : [],
       )
       const next = untilBest(search, judged)({ points }, () => notes)(
         records.map(({ length }) => length),

@@ -3,6 +3,7 @@
  * A terminating study keeps its window, and gets more runs while their results are rough or skewed.
  * It comes after `until-settled.ts`, which looks only at drifts, but at those of all metrics.
  */
+import { hasFlag } from '../../../analysis/flags.ts'
 import { chartedMetrics } from '../../../analysis/chart/by-key.ts'
 import { declaredName, withLevels } from '../../../analysis/levels.ts'
 import { longerWindowOf } from '../../../analysis/longer-runs.ts'
@@ -41,10 +42,8 @@ export function nextEffort(
 ): Effort | undefined {
   if (runs.some(({ stop }) => stop === 'error')) return undefined
   const rows = judgedRows(study, point, runs, confidence)
-  const flags = new Set(
-    rows.flatMap((row) => (stateOf(row) === 'rough' ? row.flags : [])).map((one) => one.split('=')[0]),
-  )
-  const hasFewEvents = flags.has('FEWTAIL') || flags.has('FEW-EVENTS')
+  const flags = rows.flatMap((row) => (stateOf(row) === 'rough' ? row.flags : []))
+  const hasFewEvents = hasFlag(flags, 'FEWTAIL', 'FEW-EVENTS')
   const { replications, addsReplications } = study.rules
   const eventsPerRun = runs.reduce((sum, { events }) => sum + events, 0) / runs.length
   const more = 2 * runs.length
@@ -54,14 +53,14 @@ export function nextEffort(
   if (gravestState(rows) !== 'rough') return undefined
 
   function lengthened(): Effort | undefined {
-    const longer = mayLengthen(study, runs) ? longerWindowOf(runs, flags.has('SHORT')) : undefined
+    const longer = mayLengthen(study, runs) ? longerWindowOf(runs, hasFlag(flags, 'SHORT')) : undefined
     if (longer === undefined) return undefined
     const events = (replications.min * eventsPerRun * longer.horizon) / window.horizon
     return events <= eventBudget ? { window: { ...window, ...longer }, replications: replications.min } : undefined
   }
 
   // More runs of the same length would keep their bias.
-  if (flags.has('SHORT') || flags.has('CENSORED')) return lengthened()
+  if (hasFlag(flags, 'SHORT', 'CENSORED')) return lengthened()
   if (!hasFewEvents) return undefined
   return mayDouble ? doubled : lengthened()
 }

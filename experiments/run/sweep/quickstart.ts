@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { withoutFlags } from '../../../analysis/flags.ts'
 import { formatEstimate, formatPoint, unitIn } from '../../../analysis/format.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { bundledStudies } from '../../study/files/bundled.ts'
@@ -77,7 +78,7 @@ export function quickstartStudies(
 }
 
 /** The flags that an interval does not show by itself. */
-const doubtsOf = ({ flags }: SummaryRow): string[] => flags.filter((flag) => !/^(WIDE|GAIN|UNANSWERED)/.test(flag))
+const doubtsOf = ({ flags }: SummaryRow): string[] => withoutFlags(flags, 'WIDE', 'GAIN', 'UNANSWERED')
 
 /**
  * What the results say to the question of a main study. Another study, or one that was edited and lacks a design point,

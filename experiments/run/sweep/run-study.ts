@@ -6,6 +6,7 @@
  * order, and only when no run is missing. `runs-of-other-code.ts` decides on saved runs that other code has made.
  * @module
  */
+import { hasFlag } from '../../../analysis/flags.ts'
 import type { Detail, RunRecord, RunWindow, TheoryValue } from '../../../analysis/record.ts'
 import { stateOf } from '../../../analysis/state.ts'
 import { many } from '../../../analysis/words.ts'
@@ -142,7 +143,7 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   )
   if (estimated.drifting.length > 0)
     options.notice?.(`${estimated.drifting[0]!.metric} kept growing in longer runs too: the model may be overloaded.`)
-  const hasDrift = findings.summary.some(({ flags }) => flags.includes('RISING') || flags.includes('FALLING'))
+  const hasDrift = findings.summary.some(({ flags }) => hasFlag(flags, 'RISING', 'FALLING'))
   if (keepsLength && study.rules.grows && hasDrift)
     options.notice?.('Some default runs have not settled. Run meanwhile sweep, without shards, to lengthen them.')
   else if (keepsLength && study.rules.grows && findings.summary.some((row) => stateOf(row) === 'rough'))

@@ -45,7 +45,7 @@ import { firstChange, statesWindow } from '../../../experiments/study/run-settin
 import { queueBoundsOf } from './forecast.ts'
 import { type Objective, type MetricValues, isOfSource, meanOf } from './objective.ts'
 import { mayBeShare } from '../../../analysis/metric-kind.ts'
-import { isCutOff, numberIn } from '../../../analysis/doubts.ts'
+import { hasFlag, isCutOff, numberIn, onlyFlags, withoutFlags } from '../../../analysis/flags.ts'
 import { valuesOf } from '../../../analysis/estimate.ts'
 import type { LateShare } from './late-share.ts'
 import { type PredictedOverload, overloadOf } from '../../../experiments/study/design/overloads.ts'
@@ -313,9 +313,9 @@ export class SequentialTest {
   #isOnlySlow(evidence: readonly Evidence[]): boolean {
     const need = this.#length?.attainableNeed
     const flags = evidence.flatMap((one) => one.flags)
-    const drifts = flags.some((flag) => ['RISING', 'FALLING', 'ADAPTING'].includes(flag))
+    const drifts = hasFlag(flags, 'RISING', 'FALLING', 'ADAPTING')
     return (
-      flags.includes('SHORT') && !drifts && !isCutOff(flags) && (need === undefined || !isBiased(need, this.window))
+      hasFlag(flags, 'SHORT') && !drifts && !isCutOff(flags) && (need === undefined || !isBiased(need, this.window))
     )
   }
 
@@ -334,7 +334,7 @@ export class SequentialTest {
       return responses === undefined ? [] : [{ ...run, responses, stop: 'horizon' }]
     })
     return this.#evidence(seen, this.#criterion.confidence).map(({ metric, unit, estimate, low, high, flags }) => {
-      const shown = flags.filter((flag) => /^(UNANSWERED|MORE-THAN)=/.test(flag))
+      const shown = onlyFlags(flags, 'UNANSWERED', 'MORE-THAN')
       return {
         metric,
         unit,
@@ -489,7 +489,7 @@ export class SequentialTest {
 
 /** Where a queue is still filling, a filling cache does not tell where a metric will end. */
 const withoutInferredDirection = (flags: readonly string[]): readonly string[] =>
-  flags.includes('ADAPTING') ? flags.filter((flag) => flag !== 'RISING' && flag !== 'FALLING') : flags
+  hasFlag(flags, 'ADAPTING') ? withoutFlags(flags, 'RISING', 'FALLING') : flags
 
 /** The part of an interval in which the metric can lie, as far as its values tell: from 0 on, and shares up to 1. */
 function possible({ low, high }: Range, metric: MetricDescription, runs: readonly RunRecord[]): Range {

@@ -3,6 +3,7 @@
  * interval whether each simulated value is near the measured one. An undecided load is simulated again with more
  * requests, where that could decide it.
  */
+import { withoutFlags } from '../../../analysis/flags.ts'
 import { largest, smallest } from '../../../models/framework/values/extremes.ts'
 import { judge, type Judgement, type Range, type Verdict } from '../../../analysis/judge.ts'
 import { fewestForInterval } from '../../../analysis/statistics/mean-interval.ts'
@@ -96,7 +97,7 @@ async function judgeLoad(
     }
     const { quantile, best, kind } = metrics.find(({ name }) => name === target.metric) ?? {}
     // Where the measurement allows no failures at all, runs without any agree with it.
-    const flags = row!.flags.filter((flag) => near.high < 1 || !flag.startsWith('AT-LEAST='))
+    const flags = near.high < 1 ? row!.flags : withoutFlags(row!.flags, 'AT-LEAST')
     const judgement = judge({ holds }, [{ ...row!, flags, quantile, best, kind, closedForm: formula?.estimate }])
     const judged = { ...judgement, load, target, estimate: row!.estimate, remedy: error }
     const isAllowed = near.low <= judged.estimate && judged.estimate <= near.high

@@ -9,7 +9,8 @@ import type { Model } from '../../../../models/framework/model/definition.ts'
 import type { FormulaValue } from '../../../../models/framework/solver/answer.ts'
 import { isShare } from '../words.ts'
 import { perCent } from '../words/amounts.ts'
-import { unansweredOf } from '../../../../analysis/doubts.ts'
+import { flagTable } from '../../../../analysis/flag-table.ts'
+import { flagsInEffect, hasFlag, unansweredOf, withoutFlags } from '../../../../analysis/flags.ts'
 import { withWrongAnswers } from '../../../../analysis/wrong-answers.ts'
 import { declaredName } from '../../../../analysis/levels.ts'
 import { stateOf } from '../../../../analysis/state.ts'
@@ -45,13 +46,6 @@ export interface Finding {
   readonly shown: ShownUnit
 }
 
-/** The flags that say something of a measured value too. */
-const meanings: readonly (readonly [flag: string, words: string])[] = [
-  ['WRONG', 'with the requests that got a wrong answer'],
-  ['AT-MOST', 'never seen in these runs'],
-  ['AT-LEAST', 'no exception in these runs'],
-]
-
 /** The difference in the share of failures up to which two latencies are of the same requests. */
 const mostMoreFailures = 0.01
 
@@ -68,9 +62,8 @@ export function findingOf(model: Model, metric: MetricDescription, results: Resu
     estimate: uncertain(found),
     closedForm: theory?.estimate,
     isOutside: isApart(found, theory),
-    isUnstable: found?.flags.includes('UNSTABLE') ?? false,
-    isOverloaded:
-      found?.flags.some((flag) => flag.startsWith('OVERLOADED')) === true && stateOf(found) === 'overloaded',
+    isUnstable: hasFlag(found?.flags ?? [], 'UNSTABLE'),
+    isOverloaded: found !== undefined && hasFlag(found.flags, 'OVERLOADED') && stateOf(found) === 'overloaded',
     remarks: found === undefined ? [] : remarksOn(found),
     before: uncertain(before),
     remarksBefore: before === undefined ? [] : remarksOn(before),
@@ -83,10 +76,10 @@ export function findingOf(model: Model, metric: MetricDescription, results: Resu
 
 /** Its state, unless it is measured, and what stands beside its value. While runs come in, their number is no remark. */
 function remarksOn(row: SummaryRow): string[] {
-  const flags = row.flags.filter((flag) => !/^(FEW-REPLICATIONS|UNFINISHED)/.test(flag))
-  const beside = meanings.filter(([flag]) => uncertain(row) && flags.some((given) => given.startsWith(flag)))
+  const flags = withoutFlags(row.flags, 'FEW-REPLICATIONS', 'UNFINISHED')
+  const beside = uncertain(row) ? flagsInEffect(flags).flatMap((name) => flagTable[name].note ?? []) : []
   const failed = uncertain(row) && unansweredOf(row) > 0 ? `without the ${perCent(unansweredOf(row))} that fail` : ''
-  return [failed, stateText({ ...row, flags }), ...beside.map(([, words]) => words)].filter(Boolean)
+  return [failed, stateText({ ...row, flags }), ...beside].filter(Boolean)
 }
 
 /** The unit in which some values of a metric are shown. */

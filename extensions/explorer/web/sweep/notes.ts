@@ -4,7 +4,8 @@ import type { ChartSpec } from '../../../../analysis/chart/chart-spec.ts'
 import { byFactors, chartMetrics, chartSource, yNames } from '../../../../analysis/chart/check-chart.ts'
 import { keptRows } from '../../../../analysis/chart/study-columns.ts'
 import { shownRows } from '../../../../analysis/chart/wording.ts'
-import { mayBeWrong, unansweredOf, wrongOf } from '../../../../analysis/doubts.ts'
+import type { FlagName } from '../../../../analysis/flag-table.ts'
+import { hasFlag, mayBeWrong, unansweredOf, wrongOf } from '../../../../analysis/flags.ts'
 import { largest, smallest } from '../../../../models/framework/values/extremes.ts'
 import type { Model } from '../../../../models/framework/model/definition.ts'
 import { resolvedPoint } from '../../../../models/framework/model/resolve.ts'
@@ -153,7 +154,7 @@ export function methodOf(model: Model, { swept, chart, figure, isPublished, unde
     chartSource(chart) !== 'runs.csv' &&
     chart.band !== 'none' &&
     (dots?.some(({ hasInterval }) => hasInterval) ?? rows.some(({ low, high }) => low < high))
-  const isFlagged = (flag: string): boolean => rows.some(({ flags }) => flags.some((one) => one.startsWith(flag)))
+  const isFlagged = (name: FlagName): boolean => rows.some(({ flags }) => hasFlag(flags, name))
   const [failed = 0, wrong = 0] = [unansweredOf, wrongOf].map((shareOf) => largest(rows.map(shareOf)))
   const offAxis = figure?.offAxis ?? 0
   return [
@@ -171,8 +172,8 @@ export function methodOf(model: Model, { swept, chart, figure, isPublished, unde
         : `Times leave out the requests that failed, up to ${perCent(failed)} of all.`),
     wrong > 0 && `Times include wrong answers, up to ${perCent(wrong)} of all.`,
     rows.some((row) => stateOf(row) !== 'measured') && stateCount(rows),
-    isFlagged('FAILED=') && 'Runs that failed are left out.',
-    isFlagged('MORE-THAN=') && 'Some values are lower bounds: the time had not ended in some runs.',
+    isFlagged('FAILED') && 'Runs that failed are left out.',
+    isFlagged('MORE-THAN') && 'Some values are lower bounds: the time had not ended in some runs.',
   ]
     .filter(Boolean)
     .join(' ')

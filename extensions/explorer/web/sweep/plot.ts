@@ -7,7 +7,7 @@ import { type AtFactors, keptRows, StudyColumns } from '../../../../analysis/cha
 import { shownUnit } from '../../../../analysis/chart/units.ts'
 import { asDeclared, shownRows } from '../../../../analysis/chart/wording.ts'
 import { runRow } from '../../../../analysis/csv/run-row.ts'
-import { unansweredOf, wrongOf } from '../../../../analysis/doubts.ts'
+import { unansweredOf, wrongOf } from '../../../../analysis/flags.ts'
 import type { PlainValue, Quantity } from '../../../../analysis/record.ts'
 import type { SummaryRow } from '../../../../analysis/summary.ts'
 import type { Findings } from '../../../../experiments/run/sweep/findings.ts'
