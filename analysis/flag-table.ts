@@ -198,11 +198,6 @@ const definitions = {
   'OR-WRONG': { meaning: 'With `UNANSWERED`: x counts wrong answers too.', remedy: 'Report the success rate.' },
   WIDE: { meaning: 'The half-width exceeds 10 % of the estimate.', remedy: 'Add replications.' },
   'TARGET-MISSED': { meaning: "The half-width exceeds the study's target.", remedy: 'Raise `max`.' },
-  'MIXED-CODE': {
-    meaning: 'Different versions of the code made the runs.',
-    remedy: 'Sweep again with `--fresh`.',
-    footnote: 'From runs of different code versions.',
-  },
   COVERS: {
     meaning:
       "A minimum or maximum over the runs bounds at least the fraction x of all possible runs, at the study's confidence.",

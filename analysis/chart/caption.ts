@@ -424,7 +424,6 @@ function failedSentence(rows: readonly SummaryRow[]): string[] {
 
 function qualitySentences(chart: ChartSpec, data: ChartData): string[] {
   const rows = shownIn(data)
-  const flagged = (name: FlagName): number => rows.filter(({ flags }) => hasFlag(flags, name)).length
   const sentences: string[] = []
   const { offAxis = 0 } = data
   if (offAxis > 0)
@@ -433,14 +432,12 @@ function qualitySentences(chart: ChartSpec, data: ChartData): string[] {
         ? 'One non-positive value cannot be shown on the log axis.'
         : `${offAxis} non-positive values cannot be shown on the log axis.`,
     )
-  const few = flagged('FEW-REPLICATIONS')
+  const few = rows.filter(({ flags }) => hasFlag(flags, 'FEW-REPLICATIONS')).length
   if (few > 0 && chart.kind !== 'heatmap')
     sentences.push(`No interval for ${few} of ${rows.length} values: too few replications.`)
   for (const failed of failedSentence(data.rows.filter(({ method }) => method !== 'theory'))) sentences.push(failed)
   const arrows = data.panels.some(({ arrows, cells }) => arrows.length > 0 || cells.some(({ z }) => z === Infinity))
   if (arrows && chart.labels === 'none') sentences.push('An arrow marks overload.')
-  const mixed = flagged('MIXED-CODE')
-  if (mixed > 0) sentences.push(`${mixed} of ${rows.length} values mix runs from different code versions.`)
   // A legend explains the marks itself.
   const marks = chart.labels === 'none' ? markSentences(chart, data) : []
   return [...new Set([...sentences, ...marks])]
