@@ -70,7 +70,7 @@ const definitions = {
     bias: 'other',
     meaning:
       'There is no estimate: the offered load is 1 or more, or the metric still grows at the end of the pilot runs. Throughputs, utilisations and other metrics that converge keep their estimates.',
-    remedy: 'Report the overload, or lower the load.',
+    remedy: 'Report the overload as a result, or exclude the design point with "where".',
   },
   OVERLOADED: {
     state: 'overloaded',

@@ -23,6 +23,11 @@ describe('lint', () => {
     ).toEqual([])
   })
 
+  it('only warns of overload, which is a result', async () => {
+    const findings = lintStudy(await read(`vary: { servers: [7, 8, 9] }\n${run}`), nowhere)
+    expect(findings).toMatchObject([{ code: 'unstable-point', severity: 'warning' }])
+  })
+
   it('can look at more points than a call takes arguments', async () => {
     const many = `vary: { servers: 10..409 step 1, arrivalRate: 1..5 step 0.0125 }\n${run}`
     expect(await found(many)).toEqual([])

@@ -1,3 +1,4 @@
+import { flagTable } from '../../../analysis/flag-table.ts'
 import { hasFlag } from '../../../analysis/flags.ts'
 import { smallest } from '../../../models/framework/values/extremes.ts'
 import { many } from '../../../analysis/words.ts'
@@ -132,18 +133,11 @@ export const runRules: readonly LintRule[] = [
   },
   {
     code: 'unstable-point',
-    severity: 'error',
+    severity: 'warning',
     why: 'When the load reaches or exceeds capacity there is no steady state, so the mean only reflects the length of the run.',
     find({ study, results }, report) {
-      const flagged = new Set(
-        results?.summary.filter(({ flags }) => hasFlag(flags, 'UNSTABLE')).map(({ point }) => point),
-      )
-      const byResults = [...flagged].map((id) => {
-        const row = results!.summary.find(({ point }) => point === id)!
-        return Object.entries(row.factors)
-          .map(([name, level]) => `${name}=${level}`)
-          .join(' ')
-      })
+      const unstable = results?.summary.filter(({ flags }) => hasFlag(flags, 'UNSTABLE')) ?? []
+      const byResults = [...new Set(unstable.map(({ factors }) => pointText(study, factors)))]
       const byTheory = study.points.flatMap((point) => {
         const load = study.model.laws?.load?.(resolvedPoint(study.model, point))
         return load !== undefined && load >= 1 ? [`${pointText(study, point)} (load ${toDigits(load, 3)})`] : []
@@ -151,7 +145,7 @@ export const runRules: readonly LintRule[] = [
       const found = byTheory.length > 0 ? byTheory : byResults
       if (found.length === 0) return
       const verb = found.length === 1 ? 'point is' : 'points are'
-      const text = `${found.length} design ${verb} unstable: ${fewOf(found)}. Exclude them with "where".`
+      const text = `${found.length} design ${verb} unstable: ${fewOf(found)}. ${flagTable.UNSTABLE.remedy}`
       report(study.content.vary === undefined ? [] : ['vary'], text)
     },
   },
