@@ -2,12 +2,11 @@
  * Every flag that an estimate can have. To add a flag, add its entry here and set it in `summary.ts`.
  * The most serious flag is first: a text that names one flag takes the first that applies.
  */
-import type { State } from './state.ts'
 
 /** What a flag does, and its words. A flag is left out wherever it has no words. */
 interface FlagDefinition<Name> {
   /** The state of an estimate with this flag. Default: `measured`. */
-  readonly state?: State
+  readonly state?: 'rough' | 'overloaded' | 'invalid'
   /** The flags that this flag explains or repeats. Beside it, they have no effect. */
   readonly overrides?: readonly Name[]
   /** Set if the interval may miss the true value. `cut-off`: the cause is unfinished work at the end of the runs. */
