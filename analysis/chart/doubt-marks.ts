@@ -66,11 +66,15 @@ export const ofObservations = (row: ChartRow): ChartRow => ({
   flags: withoutFlags(row.flags, 'FEWTAIL'),
 })
 
+/** The state that a chart marks for the rows behind one drawn value. A caption counts the states of all values. */
+export const markedState = (chart: ChartSpec, rows: readonly ChartRow[]): Doubts =>
+  stateIn(rows.map((row) => withoutShownFlags(chart, row)))
+
 /**
- * A row without the doubts that its wide interval shows by itself: short runs that do not drift and, on a linear axis, few
+ * A row without the flags that its wide interval shows by itself: short runs that do not drift and, on a linear axis, few
  * events. The other flags say that the interval may be in the wrong place.
  */
-export function withoutShownDoubts(chart: ChartSpec, row: ChartRow): ChartRow {
+export function withoutShownFlags(chart: ChartSpec, row: ChartRow): ChartRow {
   const { flags, metric, low } = row
   const isOnY = metric !== chart.x || isDistribution(chart) || Boolean(chart.frontier)
   const hasInterval = isOnY && chart.kind !== 'heatmap' && chart.band !== 'none' && Number.isFinite(low)

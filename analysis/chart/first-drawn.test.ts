@@ -241,13 +241,13 @@ it.each<[string, Partial<ChartSpec>, boolean]>([
   ['CENSORED=2 WIDE', {}, true],
   ['FEW-EVENTS WIDE', { yScale: 'log' }, true],
   ['SHORT WIDE', { band: 'none' }, true],
-])('a value with the flags %s in a chart with %j is called rough: %s', (flags, keys, isRough) => {
+])('a value with the flags %s in a chart with %j is counted as rough, and has a mark: %s', (flags, keys, hasMark) => {
   const { study, rows } = sampleCurves([1, 1, 2], () => ({ flags: flags.split(' ') }))
   const chart = { ...line, ...keys }
   const data = readChart(study, chart, rows)
   expect([doubtMarksIn(chart, data).includes('rough'), /rough/.test(chartCaption(study, chart, data))]).toEqual([
-    isRough,
-    isRough,
+    hasMark,
+    true,
   ])
 })
 

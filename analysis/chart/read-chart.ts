@@ -29,7 +29,7 @@ import { readObservations } from './read-observations.ts'
 import { overBaseline } from './baseline.ts'
 import { withPublished } from './published.ts'
 import { keptRows, type Selection, StudyColumns } from './study-columns.ts'
-import { stateIn, withoutShownDoubts } from './doubt-marks.ts'
+import { stateIn } from './doubt-marks.ts'
 import { withErrorBars } from './error-bars.ts'
 import { withSingleRuns } from './single-runs.ts'
 import { withUnit } from './text.ts'
@@ -57,8 +57,7 @@ export function readChart(
   tables: ChartSources = {},
 ): ChartData {
   const { study, shown, rows, sources } = chartRows(described, chart, estimates, tables)
-  const marked = rows.map((row) => withoutShownDoubts(chart, row))
-  const drawn = read(shown, chart, marked, sources)
+  const drawn = read(shown, chart, rows, sources)
   // The middles of logarithmic bins are no round numbers.
   const { xTicks: _, ...withEvenTicks } = drawn
   const isOfBins = chart.xScale === 'log' && described.metrics.some(({ by }) => by === chart.x)

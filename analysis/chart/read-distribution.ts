@@ -8,7 +8,7 @@ import { largest, smallest } from '../../models/framework/values/extremes.ts'
 import { type ChartBox, type ChartData, type ChartPanel, type ChartPoint, Gaps, nothingDrawn } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { chartSource, isSurvival, yMetrics } from './check-chart.ts'
-import { stateIn } from './doubt-marks.ts'
+import { markedState } from './doubt-marks.ts'
 import { keptRows, StudyColumns } from './study-columns.ts'
 import { withUnit } from './text.ts'
 import { axisUnit, ownLabel, type ShownUnit } from './units.ts'
@@ -66,7 +66,7 @@ function readValues(columns: StudyColumns, runs: readonly RunRow[], rows: readon
       const total = bounds.filter(isMine).reduce((n, { flags }) => n + (numberIn(flags, 'MISSING') ?? 0), values.length)
       const ended = bounds.filter(isMine).reduce((n, row) => n - unendedCount(row), total)
       counts.push(total)
-      const marks = stateIn(rows.filter(isMine))
+      const marks = markedState(chart, rows.filter(isMine))
       if (chart.kind === 'histogram') return bins(values, edges, selection.label).map((bin) => ({ ...bin, ...marks }))
       const rising = steps(values, total, ended, selection.label, chart.band === 'none' ? NaN : study.confidence)
       return rising.map((step) => ({
@@ -147,7 +147,7 @@ function readBoxes(columns: StudyColumns, runs: readonly RunRow[], rows: readonl
         const isMine = (row: RunRow | SummaryRow): boolean =>
           columns.isInPanel(row, facet) && columns.isInSeries(row, selection) && columns.isAt(row, chart.x, level)
         const selectedRows = rows.filter((row) => row.metric === selection.metric && isMine(row))
-        const marks = stateIn(selectedRows)
+        const marks = markedState(chart, selectedRows)
         const values = finished
           .filter(isMine)
           .map((run) => run.responses[selection.metric] ?? NaN)

@@ -9,7 +9,7 @@ import type { SummaryRow } from '../summary.ts'
 import { type ChartData, type ChartPoint, Gaps, isUnbounded, type PlacedPoint, segmented } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { lockstep, yMetrics } from './check-chart.ts'
-import { isSettledOverload, stateIn } from './doubt-marks.ts'
+import { isSettledOverload, stateIn, withoutShownFlags } from './doubt-marks.ts'
 import { limitsOfRows, scaledLimits } from '../possible.ts'
 import { observedIn } from './limits.ts'
 import { MeasuredMarks, rateTolerance } from './measured.ts'
@@ -67,7 +67,8 @@ export function readEstimates(
     const [low, high] = hasInterval ? [row.low * factor, row.high * factor] : [y, y]
     const isRepeated = !x.isMetric && isAbsent(study, row.factors[chart.x])
     const limits = scaledLimits(possible(row.metric), factor)
-    const doubts = stateIn([row, xRow].filter((one) => one && !isSettledOverload(columns.metric(one.metric), one)))
+    const behind = [row, xRow].flatMap((found) => (found ? withoutShownFlags(chart, found) : []))
+    const doubts = stateIn(behind.filter((found) => !isSettledOverload(columns.metric(found.metric), found)))
     const where = { ...(isRepeated && { isRepeated }), ...(x.isMetric && { factors: row.factors }) }
     return { x: at, y, low, high, hasInterval, limits, series, ...doubts, ...where }
   }

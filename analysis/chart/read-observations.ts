@@ -7,7 +7,7 @@ import type { SummaryRow } from '../summary.ts'
 import { type ChartData, type ChartPoint, nothingDrawn } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { hasLogY, isSurvival } from './check-chart.ts'
-import { ofObservations, stateIn } from './doubt-marks.ts'
+import { markedState, ofObservations } from './doubt-marks.ts'
 import { binEdges, fractionTitle } from './read-distribution.ts'
 import { keptRows, StudyColumns } from './study-columns.ts'
 import { withUnit } from './text.ts'
@@ -77,7 +77,7 @@ export function readObservations(
       isCut ||=
         edges.length > 0 && buckets.some(({ from, to }) => to >= edges.at(-1)! || (from < edges[0]! && from !== 0))
       const behind = rows.filter((row) => columns.isInPanel(row, facet) && columns.isInSeries(row, selection))
-      const marks = stateIn(behind.map(ofObservations))
+      const marks = markedState(chart, behind.map(ofObservations))
       return found.map((spot) => ({ ...pointOf(spot, selection.label, yUnit.factor), ...marks }))
     })
     const frame = { yTitle: fractionTitle(chart, yUnit), unit: yUnit.unit, factor: yUnit.factor, group: 0 }
