@@ -1,3 +1,4 @@
+import { hasCollapsed } from '../flags.ts'
 import { needsEvenSteps } from './by-key.ts'
 import type { MeasuredPoint } from '../csv/measured.ts'
 import type { RunRow } from '../csv/run-row.ts'
@@ -8,7 +9,7 @@ import type { SummaryRow } from '../summary.ts'
 import { type ChartData, type ChartPoint, Gaps, isUnbounded, type PlacedPoint, segmented } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { lockstep, yMetrics } from './check-chart.ts'
-import { isSettledOverload, stateIn } from './doubt-marks.ts'
+import { isSettledOverload, stateIn, withoutShownFlags } from './doubt-marks.ts'
 import { limitsOfRows, scaledLimits } from '../possible.ts'
 import { observedIn } from './limits.ts'
 import { MeasuredMarks, rateTolerance } from './measured.ts'
@@ -66,7 +67,8 @@ export function readEstimates(
     const [low, high] = hasInterval ? [row.low * factor, row.high * factor] : [y, y]
     const isRepeated = !x.isMetric && isAbsent(study, row.factors[chart.x])
     const limits = scaledLimits(possible(row.metric), factor)
-    const doubts = stateIn([row, xRow].filter((one) => one && !isSettledOverload(columns.metric(one.metric), one)))
+    const behind = [row, xRow].flatMap((found) => (found ? withoutShownFlags(chart, found) : []))
+    const doubts = stateIn(behind.filter((found) => !isSettledOverload(columns.metric(found.metric), found)))
     const where = { ...(isRepeated && { isRepeated }), ...(x.isMetric && { factors: row.factors }) }
     return { x: at, y, low, high, hasInterval, limits, series, ...doubts, ...where }
   }
@@ -155,7 +157,7 @@ export function readEstimates(
     const runsAt = ({ series: label, x: at }: ChartPoint): RunValue[] => {
       const { places } = placed.find(({ selection }) => selection.label === label)!
       // A few values of short runs can form two groups by chance, so some run of the curve must have collapsed.
-      if (!places.some(([, one]) => one?.flags.some((flag) => flag.startsWith('OVERLOADED=')))) return []
+      if (!places.some(([, one]) => hasCollapsed(one?.flags ?? []))) return []
       const [, row] = places.find(([one]) => one === at)!
       const mine = (runsByPoint ??= Map.groupBy(runs(), ({ point }) => point)).get(row!.point) ?? []
       return mine.map(({ replication, responses }) => ({ replication, y: responses[row!.metric]! * unit.factor }))
