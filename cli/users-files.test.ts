@@ -399,6 +399,13 @@ describe('a results folder', () => {
     expect(read('out/runs.csv').trim().split('\n')).toHaveLength(1 + 2 * 4)
   })
 
+  it('merges the replications of shards from other folders, though its tables had fewer', async () => {
+    for (const shard of [1, 2])
+      await succeed(`sweep sizes.yaml --jobs 1 --replications 6 --shard ${shard}/2 --out node${shard}`)
+    expect((await run('merge sizes.yaml --out out node1 node2')).code).toBe(0)
+    expect(read('out/runs.csv').trim().split('\n')).toHaveLength(1 + 2 * 6)
+  })
+
   it('keeps its runs when an option asks for more replications', async () => {
     expect(await succeed(`${sweep} --replications 5`)).toContain('10 runs (6 were there already)')
     expect(await succeed('extend sizes.yaml --by 1 --jobs 1 --out out')).toContain('12 runs (10 were there already)')

@@ -130,11 +130,12 @@ const shortestMasked = { variable: 4, ofFile: 8 }
 
 const valuesOfFiles = new Map<string, readonly string[]>()
 
-/** What code may quote of a hidden file: its lines, taken apart at quotes and at the separators of keys and cells. */
+/** What code may quote of a hidden file: its lines, their quoted or assigned values, and their words. */
 function valuesOfFile(hidden: string): readonly string[] {
   return getOrInsert(valuesOfFiles, hidden, () => {
     const text = new TextDecoder().decode(Uint8Array.from(atob(textOfValue(hidden) ?? ''), (one) => one.charCodeAt(0)))
-    const values = text.split(/[\r\n"'=,;]|:\s/).map((value) => value.trim())
+    const separators = [/[\r\n]/, /[\r\n"'=,;]|:\s/, /[\s"'=,;:@/|]/]
+    const values = separators.flatMap((separator) => text.split(separator)).map((value) => value.trim())
     return [...new Set(values)].filter((value) => value.length >= shortestMasked.ofFile)
   })
 }

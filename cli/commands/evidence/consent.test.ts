@@ -112,10 +112,10 @@ it.each([
 ])('needs consent for %s', async (_, file, text) => {
   for (const name of ['pack.json', 'SHA256SUMS']) write(`kinds/${name}`, '')
   write('kinds/code.ts', 'throw new Error("it has run")\nexport default () => 1')
-  write('kinds/study.mjs', 'throw new Error("it has run")\nexport default {}')
+  write('kinds/study.mjs', 'throw new Error("it has run")\nexport default () => import("./absent.mjs")')
   write('box.ts', "export { default } from './kinds/code.ts'")
   write(join('kinds', file), text)
-  expect(await runHere('run', `./${join('kinds', file)}`)).toMatchObject({
+  expect(await runHere(file === '../own.ts' ? 'run' : 'sweep', `./${join('kinds', file)}`)).toMatchObject({
     code: 1,
     err: expect.stringContaining(refusal) as string,
   })

@@ -213,6 +213,16 @@ it.for<[string, string, object]>([
     { 's.yaml': studyOf({ ...box, env: { N: 2 } }, { derive: { 'api.room': 'api.env.N + 1' } }) },
   ],
   [
+    'the value of A is compiled into the model',
+    'A',
+    {
+      's.yaml': studyOf(
+        { ...box, copies: 2, env: { A: 'x' }, only: { 1: { 'env.A': 'PRIVATE' } } },
+        { vary: { 'api.env.A': ['x', 'y'] } },
+      ),
+    },
+  ],
+  [
     'the value of URL is also in',
     'URL',
     { 's.yaml': studyOf({ code: "export default () => 'db://a:b@c'", env: { URL: 'db://a:b@c' } }) },
@@ -244,12 +254,17 @@ it('packs a study in TypeScript only if it spells out no withheld value', { tags
 })
 
 it('keeps a file that a model reads whole out of its pack', { tags: 'long', timeout: 120_000 }, () => {
-  const tasks = { 'tasks.txt': 'PRIVATE 1\nb 2 PRIVATE\n' }
-  write('whole', { ...tasks, 's.yaml': 'model: clusters/task-graph\nfix: { graph: file, list: tasks.txt }\n' })
+  const tasks = { 'a/tasks.txt': 'PRIVATE 1\nb 2 PRIVATE\n', 'b/tasks.txt': 'PRIVATE 5\n' }
+  write('whole', {
+    ...tasks,
+    's.yaml': 'model: clusters/task-graph\nfix: { graph: file }\nvary: { list: [a/tasks.txt, b/tasks.txt] }\n',
+  })
   works('whole', 'sweep s.yaml --replications 2 --jobs 1')
   works('whole', 'pack s.yaml -o p.zip')
   expect(unpack('whole')).not.toContain('PRIVATE')
-  expect(command('whole/unpacked', 'reproduce .').said).toContain('The runs need tasks.txt in the current folder.')
+  expect(command('whole/unpacked', 'reproduce .').said).toContain(
+    'The runs need a/tasks.txt, b/tasks.txt in the current folder.',
+  )
   write('whole/unpacked', tasks)
   expect(works('whole/unpacked', 'reproduce . --jobs 1')).toContain('REPRODUCED')
 })
@@ -279,8 +294,8 @@ it('includes what is named in answer to the question at a terminal', { tags: 'lo
 it('keeps the text of a file out of the message of a failed run', { tags: 'long', timeout: 120_000 }, () => {
   const code = `import { readFileSync } from 'node:fs'
     const { url } = JSON.parse(readFileSync('./db.json', 'utf8'))
-    export default () => void setTimeout(() => { throw new Error('cannot connect to ' + url) })`
-  write('failed', { 's.yaml': studyOf({ code }), 'db.json': '{ "url": "postgres://app:PRIVATE@db/shop" }' })
+    export default () => void setTimeout(() => { throw new Error('cannot connect to ' + url + ' with ' + new URL(url).password) })`
+  write('failed', { 's.yaml': studyOf({ code }), 'db.json': '{ "url": "postgres://app:PRIVATE-WORD@db/shop" }' })
   expect(command('failed', 'sweep s.yaml --jobs 1').said).toContain('cannot connect to (text of ./db.json)')
   expect(textIn('failed/results')).not.toContain('PRIVATE')
 })

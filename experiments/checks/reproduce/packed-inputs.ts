@@ -7,7 +7,7 @@ import type { Files } from '../../../analysis/pack/archive.ts'
 import type { PackedStudy } from '../../../analysis/pack/make-pack.ts'
 import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
 import { hiddenIn, isHidden } from '../../inputs/hidden-values.ts'
-import { inputsFolder, savedProgram } from '../../run/store/input-files.ts'
+import { inputsFolder, leftOutFile, savedProgram } from '../../run/store/input-files.ts'
 import { privateInputsOf } from '../../run/store/private-inputs.ts'
 import { isLevel, type PrivateItem, type Sharing } from '../../run/store/sharing.ts'
 import type { ResolvedStudy } from '../../study/resolved.ts'
@@ -21,16 +21,23 @@ export function packedInputs(
   sharing: Sharing,
 ): Pick<PackedStudy, 'withheld' | 'set'> & { readonly files: Files } {
   const included = valuesOf(sharing.included).filter(isHidden)
-  const files = whole.variants.flatMap(({ study, folder }) =>
-    privateInputsOf(study.points, study.model.program)
-      .filter(({ value }) => included.includes(value))
-      .map(({ value }) => [posix.join(place, folder, inputsFolder, value), strToU8(textOfValue(value)!)] as const),
-  )
+  const withheld = valuesOf(sharing.withheld)
+  const files = new Map<string, Uint8Array>()
+  for (const { study, folder } of whole.variants) {
+    const add = (name: string, text: string): void =>
+      void files.set(posix.join(place, folder, inputsFolder, name), strToU8(text))
+    const inputs = privateInputsOf(study.points, study.model.program)
+    for (const { value } of inputs) if (included.includes(value)) add(value, textOfValue(value)!)
+    // The program of a system has the paths of its hidden files.
+    const leftOut = inputs.filter(({ value }) => withheld.includes(value) && !isHidden(value))
+    const paths = Object.fromEntries(leftOut.map(({ value, path }) => [value, path]))
+    if (leftOut.length > 0) add(leftOutFile, `${JSON.stringify(paths)}\n`)
+  }
   const set = Object.entries(whole.description.set ?? {}).map(([name, value]) => [
     name,
     included.includes(value) ? textOfValue(value)! : value,
   ])
-  return { files: new Map(files), withheld: valuesOf(sharing.withheld), set: Object.fromEntries(set) }
+  return { files, withheld, set: Object.fromEntries(set) }
 }
 
 /** @throws if the results of a study lack one of its hidden values: an earlier release has saved the value itself, or a weak hash */

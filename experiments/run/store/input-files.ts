@@ -4,7 +4,13 @@ import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import type { Manifest } from '../../../analysis/manifest.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { variantsFolder } from '../../../analysis/variants.ts'
-import { contentsOf, piecesOf, takeFiles, textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
+import {
+  contentsOf,
+  pathsOfWholeFiles,
+  piecesOf,
+  takeFiles,
+  textOfValue,
+} from '../../../models/framework/parameters/data/input-texts.ts'
 import { filesOfRun, modelOfProgram, plainSystemIn } from '../../../models/framework/parameters/programs.ts'
 import { shortHash } from '../../../models/framework/values/hash.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
@@ -26,6 +32,9 @@ import { refuseOlderLimits, upgradedProgram } from '../../../analysis/upgrade/so
 
 /** Folder in results that keeps the files that parameters named, and a model from outside, so that every row can be made again. */
 export const inputsFolder = 'inputs'
+
+/** In the inputs of a pack: the path of each whole file that it leaves out, by the value that stands for the file. */
+export const leftOutFile = 'left-out.json'
 
 /** Keeps the files that some design points name beside their results, and of the programs of their model the present one. */
 export function saveInputs(results: string, model: Model, points: readonly Pick<DesignPoint, 'parameters'>[]): void {
@@ -85,6 +94,9 @@ export async function modelOfResults(results: string, of: Manifest | RunRecord):
   const folder = join(results, inputsFolder)
   const saved = existsSync(folder) ? readdirSync(folder) : []
   takeFiles(Object.fromEntries(saved.map((value) => [value, savedInput(folder, value)])))
+  const leftOut = saved.includes(leftOutFile) ? readFileSync(join(folder, leftOutFile), 'utf8') : '{}'
+  for (const [value, path] of Object.entries(JSON.parse(leftOut) as Record<string, string>))
+    pathsOfWholeFiles.set(value, path)
   const program = savedProgram(results, name)
   if (program !== undefined) refuseOlderLimits(results, textOfValue(program)!)
   const policies = runs
@@ -96,7 +108,7 @@ export async function modelOfResults(results: string, of: Manifest | RunRecord):
   if (program !== undefined) recallFileVariables(results, textOfValue(program)!)
   const model = program === undefined ? (await registerModel(name)).model : await loadModel(name, program)
   const values = 'design' in of ? [...runs, ...levelsOf(of)] : runs
-  takeAnyInputs(privateInputsOf(values, model.program, model.parameters))
+  takeAnyInputs(privateInputsOf(values, model.program))
   return withFieldsOf(withFreeFactors(await withPoliciesOfRuns(model, runs), free), values)
 }
 
@@ -110,4 +122,4 @@ const levelsOf = ({ study }: Manifest): ParameterValues[] =>
 
 /** The private inputs that the runs of some results need. */
 export const privateInputsOfResults = (manifest: Manifest, model: Model): PrivateInput[] =>
-  privateInputsOf([...storedValuesOf(manifest), ...levelsOf(manifest)], model.program, model.parameters)
+  privateInputsOf([...storedValuesOf(manifest), ...levelsOf(manifest)], model.program)

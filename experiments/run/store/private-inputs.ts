@@ -5,7 +5,6 @@
  */
 import { readFileSync, statSync } from 'node:fs'
 import { textOfFile } from '../../../analysis/text-of-file.ts'
-import type { Model } from '../../../models/framework/model/definition.ts'
 import {
   fileValue,
   pathsOfWholeFiles,
@@ -30,25 +29,20 @@ import {
 export interface PrivateInput {
   /** What stands for it in the runs. */
   readonly value: string
-  /** Of a box's file, its path from the folder of the study; of a model's file, its name. Absent for a variable. */
+  /** Of a file, its path from the folder of the study; absent for a variable. */
   readonly path?: string
 }
 
 /**
  * The private inputs of some runs, each once.
  * @param runs values of their parameters
- * @param parameters of their model; they tell which values stand for files that are not at hand
  */
-export function privateInputsOf(
-  runs: readonly ParameterValues[],
-  program: string | undefined,
-  parameters: Model['parameters'] = {},
-): PrivateInput[] {
+export function privateInputsOf(runs: readonly ParameterValues[], program: string | undefined): PrivateInput[] {
   const found = new Map<string, PrivateInput>()
-  for (const [name, value] of runs.flatMap((run) => Object.entries(run))) {
+  for (const value of runs.flatMap((run) => Object.values(run))) {
     if (typeof value !== 'string' || found.has(value)) continue
-    const isAbsentFile = parameters[name]?.kind === 'file' && textOfValue(value) === undefined
-    if (isAbsentFile || pathsOfWholeFiles.has(value)) found.set(value, { value, path: valueForm.exec(value)![1]! })
+    const path = pathsOfWholeFiles.get(value)
+    if (path !== undefined) found.set(value, { value, path })
     else if (isHidden(value)) found.set(value, { value })
   }
   const ofCode = Object.entries(sourcesOfCode(program) ?? {})

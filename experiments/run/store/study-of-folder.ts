@@ -28,7 +28,7 @@ import { folderOfResults } from '../../study/files/saved-study.ts'
  * A study as its results folder has it: with the settings that `sweep --set` gave.
  * @param given path of a study file, or name of a bundled study
  * @param folder default: `results/<study>`
- * @param parts given by a merge: the other folders that hold shards, asked where the folder itself holds nothing yet
+ * @param parts given by a merge: the other folders that hold shards
  */
 export async function studyOfFolder(
   given: string,
@@ -36,22 +36,29 @@ export async function studyOfFolder(
   parts?: readonly string[],
 ): Promise<{ study: ResolvedStudy; out: string }> {
   const out = folder ?? folderOfResults(findStudy(given))
-  const settings = [out, ...(parts ?? [])]
-    .flatMap((one) => [one, ...resultsFolders(join(one, variantsFolder))])
-    .map((one) => settingsOf(one, parts !== undefined))
-    .find((each) => each.length > 0)
+  const folders = [out, ...(parts ?? [])].flatMap((one) => [one, ...resultsFolders(join(one, variantsFolder))])
+  // A merge takes the settings of the shards, whatever tables the folder had before.
+  const ofShards = parts === undefined ? [] : settingsIn(folders.flatMap(shardsIn))
+  const settings = ofShards.length > 0 ? ofShards : folders.map(settingsOf).find((each) => each.length > 0)
   const studies = []
   for (const set of settings ?? [undefined]) studies.push(await loadWholeStudy(given, set))
-  // The settings in one folder differ only in their replications.
+  // The settings of one sweep's shards differ only in their replications.
   return { study: studies.toSorted((a, b) => b.description.replications - a.description.replications)[0]!, out }
 }
 
-/** The settings of the shards in a folder if they are to be merged, or else of its tables, or else of its journals. */
-function settingsOf(folder: string, isMerging: boolean): Settings[] {
-  const journals = journalFiles(folder)
-  const shards = journals.filter((file) => basename(file) !== Journal.fileName)
-  if (hasManifest(folder) && !(isMerging && shards.length > 0)) return [readManifest(folder).study.set ?? {}]
-  const settings = (shards.length > 0 ? shards : journals).flatMap((file) => {
+const shardsIn = (folder: string): string[] =>
+  journalFiles(folder).filter((file) => basename(file) !== Journal.fileName)
+
+/** The settings of the tables in a folder, or else of its shards, or else of its journal. */
+function settingsOf(folder: string): Settings[] {
+  if (hasManifest(folder)) return [readManifest(folder).study.set ?? {}]
+  const shards = shardsIn(folder)
+  return settingsIn(shards.length > 0 ? shards : journalFiles(folder))
+}
+
+/** The settings that some journals were written with, each once. */
+function settingsIn(journals: readonly string[]): Settings[] {
+  const settings = journals.flatMap((file) => {
     const [header] = JournalFile.read(file).news()
     return header?.kind === 'header' ? [header.identity?.set ?? {}] : []
   })

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs'
-import { extname, resolve } from 'node:path'
+import { dirname, extname, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import type { Plugin } from 'esbuild'
 import type { Metrics } from '../../../models/framework/metrics/metric.ts'
 import type { Model } from '../../../models/framework/model/declaration.ts'
 import type { Parameter, Parameters, PlainValue } from '../../../models/framework/parameters/parameter.ts'
@@ -133,13 +134,24 @@ export async function readModule(file: string, text: string, read?: FilesRead): 
 
 async function importModule(file: string, read: FilesRead): Promise<{ default?: unknown }> {
   if (/\.m?ts$/.test(file)) return await importProgram(await compileModule(resolve(file), { inPlace: true, read }))
-  await requireConsent([file])
-  // Only compiling finds its imports, which may need consent too. Node reports the errors, and loads more than esbuild can.
-  await compileModule(resolve(file), { inPlace: true }).catch((error: unknown) => {
-    if (!(error instanceof ModuleFileError)) throw error
-  })
+  await requireConsent(await importedBy(resolve(file)))
   // A changed file is imported again, not taken from the module cache.
   return (await import(/* @vite-ignore */ `${pathToFileURL(resolve(file)).href}?${statSync(file).mtimeMs}`)) as object
+}
+
+/** A module and the files that it imports, also if some cannot be bundled: Node loads more than esbuild does. */
+async function importedBy(file: string): Promise<string[]> {
+  const { build } = await import('esbuild')
+  const files = [file]
+  const listing: Plugin = {
+    name: 'listing',
+    setup: ({ onLoad }) => onLoad({ filter: /./ }, ({ path }) => void files.push(path)),
+  }
+  const settings = { bundle: true, write: false, format: 'esm', platform: 'node', logLevel: 'silent' } as const
+  const places = { entryPoints: [file], absWorkingDir: dirname(file), external: ['meanwhile'] }
+  // Node reports the errors, when it imports the module.
+  await build({ ...settings, ...places, plugins: [listing] }).catch(() => undefined)
+  return files
 }
 
 /** Looks the keys of a path up in the text of a module, which finds most of them in most studies. */
