@@ -212,10 +212,18 @@ describe('the dependency rule', () => {
     const files = ['bundle', 'node', 'network', 'protocols', 'box'].flatMap((name) =>
       inFolder(`extensions/code/${name}`),
     )
-    const legal = /^(engine|models|analysis|experiments\/inputs|extensions\/code)\//
-    const ofStudies = ({ path, atRunTime }: SourceFile): string[] =>
-      atRunTime.filter((target) => isOwn(target) && !legal.test(target)).map((target) => `${path} -> ${target}`)
-    expect(files.flatMap(ofStudies)).toEqual([])
+    // What models and policies need too, and the types of a box's sources.
+    const shared = [
+      'inputs/hidden-values',
+      'inputs/user-model/compiled-data',
+      'inputs/user-model/guard-loops',
+      'inputs/user-model/mend-using',
+      'inputs/user-model/watchdog',
+      'study/system/code-box',
+    ].map((name) => `experiments/${name}.ts`)
+    const legal = (target: string): boolean =>
+      !isOwn(target) || shared.includes(target) || /^(engine|models|analysis|extensions\/code)\//.test(target)
+    expect(offenders(files, legal)).toEqual([])
   })
 
   it('keeps analysis apart from engine, models, experiments and cli', () => {

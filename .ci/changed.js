@@ -12,12 +12,13 @@ const everything = ['engine', 'models', 'analysis', ...afterAnalysis]
 const importersOf = (folders) =>
   git('grep', '-lE', `\\.\\./(${folders})/`, '--', 'models/*.test.ts', 'analysis/*.test.ts')
 
-/** The tests that an extension can reach: the core's run its commands and studies, and of the other extensions only the explorer imports it. */
+/** The tests that an extension can reach. The core's run its commands, the explorer imports it, and those of `import` run `plan` and `limit`. */
 const afterExtension = (path) => [
   ...importersOf('experiments|extensions'),
   ...afterAnalysis.filter((folder) => folder !== 'extensions'),
   path.split('/', 2).join('/'),
   'extensions/explorer',
+  ...(path.startsWith('extensions/capacity/') ? ['extensions/import'] : []),
 ]
 
 const ofSource = ['types', 'lint']

@@ -31,6 +31,7 @@ it('skips the extensions that a change of another cannot reach', () => {
   const ofExtensions = (path: string): string[] =>
     reach(path).tests.filter((one: string) => one.startsWith('extensions'))
   expect(ofExtensions('extensions/rare/api.ts')).toEqual(['extensions/rare', 'extensions/explorer'])
+  expect(ofExtensions('extensions/capacity/api.ts')).toContain('extensions/import')
   expect(ofExtensions('extensions/explorer/web/page.tsx')).toEqual(['extensions/explorer'])
   expect(ofExtensions('experiments/study/study.ts')).toEqual(['extensions'])
 })

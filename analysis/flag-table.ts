@@ -7,7 +7,7 @@
 interface FlagDefinition<Name> {
   /** The state of an estimate with this flag. Default: `measured`. */
   readonly state?: 'rough' | 'overloaded' | 'invalid'
-  /** The flags that this flag explains or repeats. Beside it, they have no effect. */
+  /** The flags that this flag explains or repeats. Beside it, they do not affect the state. */
   readonly overrides?: readonly Name[]
   /** Set if the interval may miss the true value. `cut-off`: the cause is unfinished work at the end of the runs. */
   readonly bias?: 'cut-off' | 'other'
@@ -69,7 +69,7 @@ const definitions = {
     bias: 'other',
     meaning:
       'There is no estimate: the offered load is 1 or more, or the metric still grows at the end of the pilot runs. Throughputs, utilisations and other metrics that converge keep their estimates.',
-    remedy: 'Report the overload as a result, or exclude the design point with "where".',
+    remedy: 'Lower the load, report the overload as a result, or exclude the design point with "where".',
   },
   OVERLOADED: {
     state: 'overloaded',
@@ -166,9 +166,12 @@ const definitions = {
     meaning: 'In a chart with a `baseline`: the estimate that this ratio divides by is flagged.',
     remedy: 'Follow the advice for that estimate.',
   },
-  RISING: { meaning: 'With `SHORT`: the metric drifts upwards.' },
-  FALLING: { meaning: 'With `SHORT`: the metric drifts downwards.' },
-  ADAPTING: { meaning: 'With `SHORT`: an autoscaler has not settled, or a cache is still filling.' },
+  RISING: { meaning: 'With `SHORT`: the metric drifts upwards.', remedy: 'As for `SHORT`.' },
+  FALLING: { meaning: 'With `SHORT`: the metric drifts downwards.', remedy: 'As for `SHORT`.' },
+  ADAPTING: {
+    meaning: 'With `SHORT`: an autoscaler has not settled, or a cache is still filling.',
+    remedy: 'As for `SHORT`.',
+  },
   'AT-LEAST': {
     bias: 'other',
     meaning: 'A fraction is 1 in every run, and x is its [confidence bound](#events-that-never-occurred).',

@@ -97,18 +97,19 @@ function withDependencies(names: readonly string[]): string[] {
 const ofStudies = join('experiments', 'study', 'files', 'module.d.ts')
 const toBundledModels = '/// <reference path="../../../bundled-models.d.ts" />\n'
 
+function headerOf(path: string): string {
+  if (path === ofStudies) return toBundledModels
+  // Beside its public types, the run-time of boxes declares internal ones that need @types/node, which a user may not have.
+  const code = join('extensions', 'code')
+  return path.startsWith(code) && !path.startsWith(join(code, 'api')) ? '// @ts-nocheck\n' : ''
+}
+
 /** @param bundled the files whose code is in the bundle */
 export function copyPackageFiles(bundled: readonly string[]): void {
   for (const file of publicTypes()) {
     const path = relative(buildRoot, file)
-    // Beside its public types, the extension for code declares internal ones that need @types/node, which a user may not have.
-    const header = path.startsWith(join('extensions', 'code'))
-      ? '// @ts-nocheck\n'
-      : path === ofStudies
-        ? toBundledModels
-        : ''
     mkdirSync(dirname(join(distRoot, path)), { recursive: true })
-    writeFileSync(join(distRoot, path), header + readFileSync(file, 'utf8'))
+    writeFileSync(join(distRoot, path), headerOf(path) + readFileSync(file, 'utf8'))
   }
   const copied = filesOfPackages()
   for (const file of copied) cpSync(file, join(distRoot, relative(packageRoot, file)))

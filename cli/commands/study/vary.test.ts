@@ -264,3 +264,19 @@ export default defineModel({
     expect(await refusal('run', 'rpc/retries', ...short, '--requests', '/dev/full')).toContain('the disk is full')
   })
 })
+
+it('says in a caption that percentiles are missing for lack of observations', async () => {
+  await works(
+    'sweep',
+    'threads/thread-pool',
+    '--vary',
+    'threads=1,2',
+    '--metric',
+    'p99.99Latency',
+    ...short,
+    '--out',
+    'tail',
+  )
+  const caption = readdirSync('tail/charts').find((name) => name.endsWith('.txt'))!
+  expect(text(`tail/charts/${caption}`)).toContain('2 of 2 values are missing, for lack of observations in the tail.')
+})

@@ -24,7 +24,7 @@ describe('lint', () => {
   })
 
   it('only warns of overload, which is a result', async () => {
-    const findings = lintStudy(await read(`vary: { servers: [7, 8, 9] }\n${run}`), nowhere)
+    const findings = lintVariant(await read(`vary: { servers: [7, 8, 9] }\n${run}`), nowhere)
     expect(findings).toMatchObject([{ code: 'unstable-point', severity: 'warning' }])
   })
 

@@ -28,9 +28,11 @@ export function addedSince(
   { parameters, metrics, added }: StudyDescription,
 ): ParameterValues | undefined {
   const known = [...parameters, ...metrics].map(({ name }) => name)
-  const all = { ...missingParameters(model, known), ...added }
-  return Object.keys(all).length === 0 ? undefined : all
+  return orNothing({ ...missingParameters(model, known), ...added })
 }
+
+export const orNothing = (values: ParameterValues): ParameterValues | undefined =>
+  Object.keys(values).length === 0 ? undefined : values
 
 type Planned = Pick<Study, 'description' | 'model' | 'points'>
 

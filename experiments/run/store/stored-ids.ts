@@ -5,7 +5,7 @@ import type { PlainValue } from '../../../analysis/record.ts'
 import { missingParameters } from '../../../models/framework/model/added.ts'
 import { pointId } from '../../study/design/run-id.ts'
 import type { Study } from '../../study/study.ts'
-import { addedSince } from './id-rule.ts'
+import { addedSince, orNothing } from './id-rule.ts'
 import { firstRecords } from './journal.ts'
 import type { ParameterValues } from '../../../models/framework/parameters/parameter.ts'
 
@@ -64,9 +64,6 @@ function named<S extends Study>(study: S, added: ParameterValues | undefined): S
     description: { ...description, ...(added && { added }), ...(windows && { windows: Object.fromEntries(moved) }) },
   }
 }
-
-const orNothing = (values: ParameterValues): ParameterValues | undefined =>
-  Object.keys(values).length === 0 ? undefined : values
 
 /** The manifest of a results folder; undefined where there is none of this model that can be read. */
 function manifestOf(folder: string, model: string): Manifest | undefined {

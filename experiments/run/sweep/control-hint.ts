@@ -1,4 +1,4 @@
-/** Whether control variates would help a sweep. This file needs the solver, so only a system with formulas loads it. */
+/** Whether control variates would help a sweep. */
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
 import type { MetricDescription } from '../../../analysis/record.ts'

@@ -39,6 +39,7 @@ import { saveNetworks } from './save-networks.ts'
 import { lengthAdvice } from '../../../analysis/longer-runs.ts'
 import { hasLevels } from '../../../analysis/chart/by-key.ts'
 import { asResolved } from '../../study/resolved.ts'
+import { controlHint } from './control-hint.ts'
 import { runWarnings } from './run-warnings.ts'
 import { type WriteOptions, writeResults } from './write-results.ts'
 
@@ -180,8 +181,7 @@ async function writeSweep(opened: OpenedSweep, studyRuns: StudyRuns, options: Sw
   const fileWarnings = await writing.catch(afterFailures(runs.failures))
   const warnings = [...runWarnings(study, findings), ...fileWarnings]
   const advice = lengthAdvice(description, summary, findings.runs, !study.rules.grows)
-  const controls = hasFormulas(study.model) ? await import('./control-hint.ts') : undefined
-  const hint = advice ?? controls?.controlHint(study, findings)
+  const hint = advice ?? (hasFormulas(study.model) ? controlHint(study, findings) : undefined)
   const overloaded = overloadedIn(study, findings)
   const written = { keptPrevious, hasFormulas: formulas.length > 0, complete: true, isStopped: signal?.aborted }
   return { ...counts, ...written, description, findings, summary, overloaded, warnings, hint, advice }

@@ -13,7 +13,7 @@ import type * as scenarios from './scenario.ts'
 
 // A system is a program itself, which gets the compiled engine: so has to be who runs it.
 const compiled = async <T>(path: string): Promise<T> =>
-  (await import(/* @vite-ignore */ pathToFileURL(join(buildRoot, 'experiments', path)).href)) as T
+  (await import(/* @vite-ignore */ pathToFileURL(join(buildRoot, path)).href)) as T
 
 let folder: string
 beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'plan-'))))
@@ -26,9 +26,9 @@ async function planOf(
   const file = join(folder, 'study.yaml')
   writeFileSync(file, `title: A test\nrun: { warmUp: 10s, horizon: 310s }\nsystem:\n${system}`)
   const [{ plan }, { scenarioOf }, { serialExecutor }] = await Promise.all([
-    compiled<typeof planning>('../extensions/capacity/plan/plan.js'),
-    compiled<typeof scenarios>('../extensions/capacity/plan/scenario.js'),
-    compiled<typeof serial>('run/executor/serial.js'),
+    compiled<typeof planning>('extensions/capacity/plan/plan.js'),
+    compiled<typeof scenarios>('extensions/capacity/plan/scenario.js'),
+    compiled<typeof serial>('experiments/run/executor/serial.js'),
   ])
   return plan(await scenarioOf(file, options), { ...options, executor: serialExecutor() })
 }
@@ -77,7 +77,7 @@ faults: [{ kind: crash, zone: a, at: 0s }]`
     const plan = await planOf(shop, { until: 'clients.meanLatency <= 1s', load: { by: 3 }, lasts: 30 })
     const file = join(folder, 'written.yaml')
     writeFileSync(file, studyText(studyOfPlan(plan)))
-    const { scenarioOf } = await compiled<typeof scenarios>('../extensions/capacity/plan/scenario.js')
+    const { scenarioOf } = await compiled<typeof scenarios>('extensions/capacity/plan/scenario.js')
     expect((await scenarioOf(file, {})).missedPeaks).toEqual([expect.stringContaining('--set clients.rate=6')])
   })
 

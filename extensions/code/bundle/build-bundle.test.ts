@@ -38,7 +38,7 @@ it('compiles after the program has left and deleted its first folder', () => {
   writeFiles(folder, { 'first/empty': '', 'typed.ts': 'export const one: number = 1' })
   const program = `
     import { rmSync } from 'node:fs'
-    import { compileSource } from '${new URL('../../../build/runtime/bundle/compile-source.js', import.meta.url)}'
+    import { compileSource } from '${new URL('../../../build/extensions/code/bundle/compile-source.js', import.meta.url)}'
     await compileSource(process.argv[1], '', false)
     process.chdir('..')
     rmSync('first', { recursive: true })
