@@ -239,7 +239,8 @@ export const proposals: readonly Proposal[] = [
     of: ['experiments/checks/reproduce/packed-inputs.ts', 'sweep'],
     // Results of release 1 have the value itself.
     script: `sed -i 's/web.js/web.js, env: { A: 1 }/' 'my code.yaml'; meanwhile sweep 'my code.yaml' --out 'my out'
-      sed -i 's/[$]A@[0-9a-f]*/1/g' 'my out'/manifest.json 'my out'/inputs/*.mjs@*; ${pack}`,
+      sed -i 's/[$]A@[0-9a-f]*/1/g' 'my out'/manifest.json 'my out'/inputs/*.mjs@*
+      (cd 'my out/inputs'; mv *.mjs@* "$(ls *.mjs@* | cut -d@ -f1)@0000000000000000"); ${pack}`,
     message: /First sweep it again: (.*)/,
   },
   {

@@ -172,7 +172,7 @@ async function packStudies(all: readonly StudyToPack[], choice: Choice, out: str
   const around = surroundingsOf(...sources.map(({ study }) => study))
   if (around.program === undefined && isBundleOutdated())
     throw new Error(
-      `A bundled model has changed since the last build of ${packageRoot}, so a copy of Meanwhile would hold other code. First run there: npm run build`,
+      `A bundled model has changed since the last build, so a copy of Meanwhile would hold other code. Go to ${packageRoot}. First run: npm run build`,
     )
   // The pack then holds this copy of Meanwhile, whole.
   if (around.program === undefined) buildMissingExplorer()
