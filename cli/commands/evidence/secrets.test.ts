@@ -1,12 +1,12 @@
 import { spawn, spawnSync } from 'node:child_process'
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { unzipFiles } from '../../../analysis/pack/archive.ts'
 import { RandomStream } from '../../../engine/index.ts'
-import { distRoot } from '../../../models/framework/package-root.ts'
+import { distRoot, packageRoot } from '../../../models/framework/package-root.ts'
 import { type Started, started } from '../../testing/fleet.ts'
 import { workInScratchFolder } from '../../testing/run-here.ts'
 import { redisProblem, startRedis } from '../../testing/servers.ts'
@@ -21,6 +21,16 @@ function write(folder: string, files: Readonly<Record<string, string | Uint8Arra
     writeFileSync(join(folder, path), content)
   }
 }
+
+/** Has the packs of a folder take a tiny stand-in for Meanwhile, which takes seconds to compress. */
+function installMeanwhile(folder: string, manifest: object = {}): void {
+  const dependencies = { meanwhile: 'file:meanwhile.tgz' }
+  write(folder, { 'package.json': JSON.stringify({ ...manifest, dependencies }), 'meanwhile.tgz': '' })
+  mkdirSync(join(folder, 'node_modules'))
+  symlinkSync(packageRoot, join(folder, 'node_modules/meanwhile'), 'junction')
+}
+
+beforeAll(() => installMeanwhile('.'))
 
 /** Runs a command in a process of its own, which has read nothing before. */
 function command(cwd: string, words: string, env: object = {}): { code: number | null; said: string } {
@@ -104,10 +114,10 @@ function plantedProject(seed: string) {
       export default () => new Promise((done) => setTimeout(done, delay))`,
     'log.csv': `time (s),route,${lower(5)}\n${rows.join('')}`,
     'design.csv': `# ${secret()}\napi.env.${varied}\nlow\nhigh\n`,
-    'package.json': JSON.stringify({ type: 'module', scripts: { [lower(5)]: `deploy ${secret()}` } }),
     [path()]: secret(),
     's.yaml': `# ${variable()}: ${secret()}\n${stringify(study)}`,
   })
+  installMeanwhile(seed, { type: 'module', scripts: { [lower(5)]: `deploy ${secret()}` } })
   const sweep = `sweep s.yaml --set api.env.${set}=${env[set!]}`
   const leaksIn = (text: string): string[] => secrets.filter((one) => text.includes(one))
   return { env, data, sweep, leaksIn, constant, named, set: { [set!]: env[set!] } }
