@@ -164,7 +164,7 @@ async function packStudies(all: readonly StudyToPack[], choice: Choice, out: str
   for (const one of all) {
     const manifest = readManifest(one.results)
     await checkRunnable(one.results, manifest)
-    const { files, ...ofInputs } = packedInputs(one.sources.study, placeOf(one), choice)
+    const { files, ...ofInputs } = packedInputs(one.sources, placeOf(one), choice)
     inputs.push(files)
     studies.push({ ...one, ...ofInputs, manifest, study: one.sources.name, minutes: await runMinutes(one.results) })
   }

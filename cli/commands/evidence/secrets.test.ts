@@ -223,16 +223,6 @@ it.for<[string, string, object]>([
     { 's.yaml': studyOf({ ...box, env: { N: 2 } }, { derive: { 'api.room': 'api.env.N + 1' } }) },
   ],
   [
-    'the value of A is compiled into the model',
-    'A',
-    {
-      's.yaml': studyOf(
-        { ...box, copies: 2, env: { A: 'x' }, only: { 1: { 'env.A': 'PRIVATE' } } },
-        { vary: { 'api.env.A': ['x', 'y'] } },
-      ),
-    },
-  ],
-  [
     'the value of URL is also in',
     'URL',
     { 's.yaml': studyOf({ code: "export default () => 'db://a:b@c'", env: { URL: 'db://a:b@c' } }) },
@@ -267,10 +257,10 @@ it('keeps a file that a model reads whole out of its pack', { tags: 'long', time
   const tasks = { 'a/tasks.txt': 'PRIVATE 1\nb 2 PRIVATE\n', 'b/tasks.txt': 'PRIVATE 5\n' }
   write('whole', {
     ...tasks,
-    's.yaml': 'model: clusters/task-graph\nfix: { graph: file }\nvary: { list: [a/tasks.txt, b/tasks.txt] }\n',
+    'a/s.yaml': 'model: clusters/task-graph\nfix: { graph: file }\nvary: { list: [tasks.txt, ../b/tasks.txt] }\n',
   })
-  works('whole', 'sweep s.yaml --replications 2 --jobs 1')
-  works('whole', 'pack s.yaml -o p.zip')
+  works('whole', 'sweep a/s.yaml --replications 2 --jobs 1')
+  works('whole', 'pack a/s.yaml -o p.zip')
   expect(unpack('whole')).not.toContain('PRIVATE')
   expect(command('whole/unpacked', 'reproduce .').said).toContain(
     'The runs need a/tasks.txt, b/tasks.txt in the current folder.',
@@ -332,4 +322,20 @@ it('gives one copy a variable of its own, and withholds that too', { tags: 'long
   expect(estimate).toBeCloseTo(0.004, 3)
   expect(works('only', 'pack s.yaml -o p.zip')).toMatch(/a reader needs A_\w{4}, A_\w{4} in the environment/)
   expect(unpack('only')).not.toContain('PRIVATE')
+})
+
+it('hides the value that a copy gives to a varied variable', { tags: 'long', timeout: 120_000 }, () => {
+  const code = 'export default () => new Promise((done) => setTimeout(done, process.env.A.length))'
+  const api = { code, copies: 2, env: { A: 'x' }, only: { 1: { 'env.A': 'PRIVATE' } } }
+  const more = { vary: { 'api.env.A': ['x', 'yyy'] }, measure: ['clients.meanLatency'] }
+  write('varied', { 's.yaml': studyOf(api, more) })
+  works('varied', 'sweep s.yaml --jobs 2')
+  // The copies take turns: the first waits 7 ms, and the second 1 ms or 3 ms.
+  const estimates = readSummary('varied/results/s/summary.csv').map(({ estimate }) => estimate)
+  expect(estimates).toEqual([expect.closeTo(0.004, 3), expect.closeTo(0.005, 3)])
+  expect(textIn('varied/results')).not.toContain('PRIVATE')
+  expect(works('varied', 'reproduce results/s --jobs 1')).toContain('REPRODUCED')
+  works('varied', 'pack s.yaml -o p.zip')
+  expect(unpack('varied')).not.toContain('PRIVATE')
+  expect(works('varied/unpacked', 'reproduce . --trust --jobs 1', { A: 'PRIVATE' })).toContain('REPRODUCED')
 })

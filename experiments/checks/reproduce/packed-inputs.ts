@@ -1,5 +1,5 @@
 /** The private inputs of the runs in a pack: those that the user has named go beside the results, and no others. */
-import { join, posix } from 'node:path'
+import { basename, isAbsolute, join, posix } from 'node:path'
 import { strToU8 } from 'fflate'
 import { commandLine, settingWords } from '../../../analysis/command-line.ts'
 import { readManifest } from '../../../analysis/manifest.ts'
@@ -11,17 +11,21 @@ import { inputsFolder, leftOutFile, savedProgram } from '../../run/store/input-f
 import { privateInputsOf } from '../../run/store/private-inputs.ts'
 import { isLevel, type PrivateItem, type Sharing } from '../../run/store/sharing.ts'
 import type { ResolvedStudy } from '../../study/resolved.ts'
+import type { StudySources } from './study-sources.ts'
 
 const valuesOf = (items: readonly PrivateItem[]): string[] => items.flatMap(({ input }) => input?.value ?? [])
 
 /** @param place of the study's results in the pack */
 export function packedInputs(
-  whole: ResolvedStudy,
+  { study: whole, name: studyInPack }: StudySources,
   place: string,
   sharing: Sharing,
 ): Pick<PackedStudy, 'withheld' | 'set'> & { readonly files: Files } {
   const included = valuesOf(sharing.included).filter(isHidden)
   const withheld = valuesOf(sharing.withheld)
+  // A reader works at the top of the pack, which may be above the study.
+  const fromTop = (path: string): string =>
+    isAbsolute(path) ? basename(path) : posix.join(posix.dirname(studyInPack), path)
   const files = new Map<string, Uint8Array>()
   for (const { study, folder } of whole.variants) {
     const add = (name: string, text: string): void =>
@@ -30,7 +34,7 @@ export function packedInputs(
     for (const { value } of inputs) if (included.includes(value)) add(value, textOfValue(value)!)
     // The program of a system has the paths of its hidden files.
     const leftOut = inputs.filter(({ value }) => withheld.includes(value) && !isHidden(value))
-    const paths = Object.fromEntries(leftOut.map(({ value, path }) => [value, path]))
+    const paths = Object.fromEntries(leftOut.map(({ value, path }) => [value, fromTop(path!)]))
     if (leftOut.length > 0) add(leftOutFile, `${JSON.stringify(paths)}\n`)
   }
   const set = Object.entries(whole.description.set ?? {}).map(([name, value]) => [

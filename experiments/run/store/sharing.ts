@@ -8,7 +8,6 @@ import { relative, resolve, sep } from 'node:path'
 import { list } from '../../../analysis/words.ts'
 import { studiesRoot } from '../../../models/framework/package-root.ts'
 import { filesOf, textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
-import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'
 import { didYouMean } from '../../../models/framework/values/suggest.ts'
 import { hiddenIn, isHidden, variableIn, variableOf } from '../../inputs/hidden-values.ts'
 import { dataFilesIn } from '../../inputs/user-model/compiled-data.ts'
@@ -62,7 +61,7 @@ export function privateItemsOf(whole: ResolvedStudy): PrivateItem[] {
     })
     const compiled = programsOf(study).flatMap(dataFilesIn)
     const inModel = compiled.map((file) => ({ ...fileItem(file), heldIn: 'compiled into the model' }))
-    return [...ofRuns, ...unusedDefaults(study, inputs), ...openVariables(study), ...openInSystem(study), ...inModel]
+    return [...ofRuns, ...unusedDefaults(study, inputs), ...openVariables(study), ...inModel]
   })
 }
 
@@ -95,16 +94,6 @@ function openVariables({ points, description, content }: Study): PrivateItem[] {
     const name = variableIn(parameter)
     if (name === undefined || isHidden(value) || isPublic(parameter)) return []
     return { name, text: String(value), heldIn: 'in every run, since the study computes with it' }
-  })
-}
-
-/** The values that a part or one of its copies gives to a varied variable. The system has them as they are written. */
-function openInSystem({ model: { system }, description: { factors } }: Study): PrivateItem[] {
-  const levels = factors.flatMap((factor) => factor.levels)
-  const settings = Object.values(system?.parts ?? {}).flatMap((part) => [part, ...Object.values(part.only ?? {})])
-  return settings.flatMap(Object.entries).flatMap(([key, value]: [string, PlainValue]) => {
-    if (!key.startsWith('env.') || isHidden(value) || levels.includes(value)) return []
-    return { name: key.slice('env.'.length), text: String(value), heldIn: 'compiled into the model' }
   })
 }
 

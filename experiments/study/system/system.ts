@@ -17,6 +17,7 @@ import { callsMistake, isStructured, limits } from '../../../models/framework/sy
 import { defaultsName, isService, partsOf, speltOut } from '../../../models/framework/systems/parts/system-parts.ts'
 import { perCallerMistake } from '../../../models/framework/systems/parts/per-caller.ts'
 import { networkMistake } from '../../../models/framework/systems/parts/placement.ts'
+import { hide, variableIn } from '../../inputs/hidden-values.ts'
 import { networkOfSystem } from '../network.ts'
 import { spreadProblem } from '../../../models/framework/systems/parts/zones.ts'
 import { isMix, readCalls, readMix, readName } from './calls.ts'
@@ -149,7 +150,12 @@ function readPart(place: Place, system: Given, kinds: Kinds, zones: System['zone
     if (isService(kind) && Object.hasOwn(kind.parameters, `client.${at.key}`) && at.key !== 'replicas')
       throw at.keyError(`"${at.key}" says how a service calls others; write client: { ${at.key}: ... } in the caller`)
     if (at.key === 'like') checkPreset(at, kind, kinds)
-    if (Object.hasOwn(parameters, at.key)) return readOneValue(at, parameters[at.key]!)
+    if (Object.hasOwn(parameters, at.key)) {
+      const value = readOneValue(at, parameters[at.key]!)
+      // The system is saved with the results, so it has no open value of a variable, even of one that is varied.
+      const variable = variableIn(`${name}.${at.key}`)
+      return variable === undefined ? value : hide(variable, value)
+    }
     const known = [...Object.keys(parameters), ...others].filter(
       (key) => !isCode || !/^(env\.|part$|together$)/.test(key),
     )

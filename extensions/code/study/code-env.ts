@@ -37,7 +37,7 @@ export function hiddenEnv(
   const hideHere = (name: string, value: PlainValue): string =>
     isHidden(value) ? orFromEnvironment(value) : withOrigin(place, hide(name, value))
   const env = Object.entries(box.env ?? {}).map(([name, value]) => [name, hideHere(name, value)])
-  for (const name of hiddenVariables) for (const value of otherValuesOf(name, place)) hideHere(name, value)
+  for (const name of Object.keys(box.env ?? {})) for (const value of otherValuesOf(name, place)) hideHere(name, value)
   return { env: Object.fromEntries(env) as Record<string, PlainValue>, hiddenVariables }
 }
 
