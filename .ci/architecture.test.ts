@@ -1,7 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join, posix, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { globSync } from 'tinyglobby'
 import { describe, expect, it } from 'vitest'
 
 const root = resolve(dirname(fileURLToPath(import.meta.url)), '..')
@@ -22,7 +21,7 @@ const folders = ['engine', 'models', 'experiments', 'analysis', 'cli', 'extensio
 const extensionList = 'extensions/index.ts'
 
 const sources: SourceFile[] = folders
-  .flatMap((folder) => globSync(`${folder}/**/*.{ts,tsx}`, { cwd: root, ignore: ['**/*.d.ts', '**/node_modules'] }))
+  .flatMap((folder) => globSync(`${folder}/**/*.{ts,tsx}`, { cwd: root, exclude: ['**/*.d.ts', '**/node_modules'] }))
   .toSorted()
   .map((path) => {
     const text = readFileSync(join(root, path), 'utf8')

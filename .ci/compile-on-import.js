@@ -1,11 +1,10 @@
 // Lets Node import the sources in tests. Vitest's own module runner loads more slowly, and turns every use of an import into a call of a
 // getter, which slows simulations down.
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, globSync, readFileSync } from 'node:fs'
 import { createRequire, registerHooks } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { isMainThread } from 'node:worker_threads'
 import { transformSync } from 'rolldown/utils'
-import { globSync } from 'tinyglobby'
 import { mendUsing } from '../experiments/inputs/user-model/mend-using.ts'
 
 const require = createRequire(import.meta.url)

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process'
-import { accessSync, constants, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { accessSync, constants, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { type Page, chromium as playwright } from 'playwright-core'
 import { build } from 'vite'
+import { scratchFolder } from '../analysis/scratch-folder.ts'
 
 /**
  * A module and all that it imports as one script, as a browser would get it.
@@ -26,15 +26,11 @@ export async function oneScript(entry: string, name: string): Promise<string> {
 
 /** What an expression gives after a script in a process of some Node; it may be a promise, and must survive JSON. */
 export function askNode<T>(node: string, script: string, expression: string): T {
-  const folder = mkdtempSync(join(tmpdir(), 'meanwhile-engines-'))
-  try {
-    const file = join(folder, 'run.cjs')
-    const tell = '.then((answer) => process.stdout.write(JSON.stringify(answer)))'
-    writeFileSync(file, `${script}\nPromise.resolve(${expression})${tell}`)
-    return JSON.parse(execFileSync(node, [file], { encoding: 'utf8' })) as T
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
+  using scratch = scratchFolder('engines')
+  const file = join(scratch.path, 'run.cjs')
+  const tell = '.then((answer) => process.stdout.write(JSON.stringify(answer)))'
+  writeFileSync(file, `${script}\nPromise.resolve(${expression})${tell}`)
+  return JSON.parse(execFileSync(node, [file], { encoding: 'utf8' })) as T
 }
 
 /** The Chromium on the PATH, where there is one. */

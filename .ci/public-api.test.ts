@@ -1,9 +1,8 @@
 // Compares what the package declares with public-api.txt, so that a change to it shows in a review.
 // To accept one: npm run build && npx vitest run .ci/public-api.test.ts --update
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { parseSync } from 'rolldown/utils'
-import { globSync } from 'tinyglobby'
 import { expect, it } from 'vitest'
 import { getOrInsert } from '../models/framework/values/maps.ts'
 import { packageRoot } from '../models/framework/package-root.ts'

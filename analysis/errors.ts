@@ -25,8 +25,7 @@ const reasons: Readonly<Record<string, string>> = {
 export function fileError(doing: string, cause: unknown): AnalysisError {
   const code = cause instanceof Error && 'code' in cause ? String(cause.code) : ''
   const reason = reasons[code]
-  const detail = cause instanceof Error ? cause.message : String(cause)
-  return new AnalysisError(`${doing}: ${reason === undefined ? detail : `${reason} (${code})`}.`, { cause })
+  return new AnalysisError(`${doing}: ${reason === undefined ? messageOf(cause) : `${reason} (${code})`}.`, { cause })
 }
 
 /**
@@ -39,3 +38,6 @@ export function refuseNewerFormat(path: string, found: unknown, known: number): 
       `${path} has format ${Number(found)}, and this version of Meanwhile reads up to ${known}. Update Meanwhile, or choose another folder.`,
     )
 }
+
+/** The message of an error, or any other thrown value as text. */
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))

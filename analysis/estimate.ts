@@ -61,21 +61,21 @@ export interface Estimate {
   readonly low: number
   readonly high: number
   readonly method: SummaryMethod
-  /** Runs behind it. */
+  /** The number of runs behind the estimate. */
   readonly count: number
   /** Runs whose response is infinite. */
   readonly infinite: number
-  /** Flags that come from the method: `FEW-REPLICATIONS`, `FEWTAIL=n`, and those of a percentile among failures. */
+  /** Flags that come from the method: `FEW-REPLICATIONS`, `FEWTAIL=n`, and the flags of a percentile among failures. */
   readonly flags: readonly Flag[]
-  /** How many times more runs would give as narrow an interval without pairs or controls; present for means with them. */
+  /** How many times more runs would give as narrow an interval without pairs or controls; present if either is used. */
   readonly gain?: number
 }
 
 /**
  * Estimates a metric from finished runs of one design point, by the method that its description asks for.
- * @param runs without failed ones
+ * @param runs without failed runs
  * @param confidence above 0 and below 1
- * @param reduction what is done for a narrower interval
+ * @param reduction the antithetic pairs or control variates, if any
  */
 export function estimateMetric(
   metric: MetricDescription,
@@ -84,20 +84,20 @@ export function estimateMetric(
   { pairs, controls = [] }: Reduction = {},
 ): Estimate {
   const { uses, overRuns } = metric.derived ?? {}
-  if (uses?.length === 0) return exact(valuesOf(metric.name, runs))
+  if (uses?.length === 0) return exactEstimate(valuesOf(metric.name, runs))
   if (overRuns !== undefined) return quantileOverRuns(valuesOf(metric.name, runs), overRuns, confidence)
-  if (pairs !== undefined) return ofPairs(metric, runs, confidence)
-  const found = ofReplications(metric, runs, confidence)
+  if (pairs !== undefined) return estimateFromPairs(metric, runs, confidence)
+  const result = estimateFromReplications(metric, runs, confidence)
   const isControl = controls.some(({ name }) => name === metric.name)
-  if (controls.length === 0 || isControl || found.method !== 'replication-t' || found.infinite > 0) return found
-  return { ...found, ...controlled(metric.name, runs, controls, confidence) }
+  if (controls.length === 0 || isControl || result.method !== 'replication-t' || result.infinite > 0) return result
+  return { ...result, ...controlledEstimate(metric.name, runs, controls, confidence) }
 }
 
-/** The values of a metric in those runs that have one. */
+/** The values of a metric in the runs that observed it. */
 export const valuesOf = (metric: string, runs: readonly RunRecord[]): number[] =>
   runs.map((run) => run.responses[metric] ?? NaN).filter((value) => !Number.isNaN(value))
 
-function exact(values: readonly number[]): Estimate {
+function exactEstimate(values: readonly number[]): Estimate {
   const [value = NaN] = values
   return { estimate: value, low: value, high: value, method: 'exact', count: values.length, infinite: 0, flags: [] }
 }
@@ -114,41 +114,41 @@ export function quantileOverRuns(values: readonly number[], quantile: number, co
   const sorted = values.toSorted((a, b) => a - b)
   const count = sorted.length
   const estimate = sortedQuantile(sorted, quantile)
-  const found = { estimate, low: NaN, high: NaN, method: 'order-statistics', count, infinite: 0 } as const
+  const result = { estimate, low: NaN, high: NaN, method: 'order-statistics', count, infinite: 0 } as const
   if (quantile === 0 || quantile === 1)
-    return { ...found, flags: [flagWith('COVERS', Math.floor(1e4 * exp(ln(1 - confidence) / count)) / 1e4)] }
+    return { ...result, flags: [flagWith('COVERS', Math.floor(1e4 * exp(ln(1 - confidence) / count)) / 1e4)] }
   const ranks = quantileRanks(count, quantile, confidence)
-  if (ranks === undefined) return { ...found, flags: [flagWith('FEWTAIL', count)] }
-  return { ...found, low: sorted[ranks.low - 1]!, high: sorted[ranks.high - 1]!, flags: [] }
+  if (ranks === undefined) return { ...result, flags: [flagWith('FEWTAIL', count)] }
+  return { ...result, low: sorted[ranks.low - 1]!, high: sorted[ranks.high - 1]!, flags: [] }
 }
 
-function ofPairs(metric: MetricDescription, runs: readonly RunRecord[], confidence: number): Estimate {
+function estimateFromPairs(metric: MetricDescription, runs: readonly RunRecord[], confidence: number): Estimate {
   const pairs = pairsOf(runs)
-  const found = ofReplications(metric, pairs, confidence, runs)
-  const count = 2 * found.count
-  if (found.method !== 'replication-t') return { ...found, count }
-  const variance = (of: readonly RunRecord[]): number =>
-    moments(of.map(({ responses }) => responses[metric.name] ?? NaN).filter(Number.isFinite)).variance
+  const result = estimateFromReplications(metric, pairs, confidence, runs)
+  const count = 2 * result.count
+  if (result.method !== 'replication-t') return { ...result, count }
+  const variance = (records: readonly RunRecord[]): number =>
+    moments(records.map(({ responses }) => responses[metric.name] ?? NaN).filter(Number.isFinite)).variance
   const gain = variance(runs) / 2 / variance(pairs)
   return {
-    ...found,
+    ...result,
     count,
     method: 'antithetic-t',
-    ...(found.count >= fewestForInterval && Number.isFinite(gain) && { gain }),
+    ...(result.count >= fewestForInterval && Number.isFinite(gain) && { gain }),
   }
 }
 
 /** The mean corrected by its controls; nothing where there are too few runs for that, or the controls never vary. */
-function controlled(
+function controlledEstimate(
   metric: string,
   runs: readonly RunRecord[],
   controls: NonNullable<Reduction['controls']>,
   confidence: number,
 ): Partial<Estimate> {
   const names = [metric, ...controls.map(({ name }) => name)]
-  const whole = runs.filter(({ responses }) => names.every((name) => Number.isFinite(responses[name] ?? NaN)))
-  const values = (name: string): number[] => whole.map(({ responses }) => responses[name]!)
-  if (whole.length < controls.length + fewestForInterval) return {}
+  const completeRuns = runs.filter(({ responses }) => names.every((name) => Number.isFinite(responses[name] ?? NaN)))
+  const values = (name: string): number[] => completeRuns.map(({ responses }) => responses[name]!)
+  if (completeRuns.length < controls.length + fewestForInterval) return {}
   try {
     const { mean, halfWidth, varianceReduction } = controlledMean(
       values(metric),
@@ -158,23 +158,23 @@ function controlled(
     if (Number.isNaN(varianceReduction)) return {}
     const gain = Number.isFinite(varianceReduction) ? { gain: varianceReduction } : {}
     const ends = { estimate: mean, low: mean - halfWidth, high: mean + halfWidth }
-    return { ...ends, method: 'controlled-t', count: whole.length, ...gain }
+    return { ...ends, method: 'controlled-t', count: completeRuns.length, ...gain }
   } catch (error) {
     if (error instanceof RangeError) return {}
     throw error
   }
 }
 
-/** @param single the runs themselves, where `runs` are averages of several */
-function ofReplications(
+/** @param singleRuns the runs themselves, if `runs` are averages of pairs */
+function estimateFromReplications(
   { name, pooledWith = name, of: observed = pooledWith, quantile, proportion, ratio }: MetricDescription,
   runs: readonly RunRecord[],
   confidence: number,
-  single: readonly RunRecord[] = runs,
+  singleRuns: readonly RunRecord[] = runs,
 ): Estimate {
   const sketches = quantile === undefined ? [] : sketchesOf(observed, runs)
   if (quantile !== undefined && sketches.length > 0)
-    return pooledEstimate(sketches, quantile, confidence, valuesOf(name, single), pooledWith !== name)
+    return pooledEstimate(sketches, quantile, confidence, valuesOf(name, singleRuns), pooledWith !== name)
   const values = valuesOf(name, runs)
   const infinite = values.length - values.filter(Number.isFinite).length
   const base = { count: values.length, infinite }
@@ -183,9 +183,9 @@ function ofReplications(
     const { estimate, low, high } = proportionInterval(happened, values.length, confidence)
     return { ...base, estimate, low, high, method: 'wilson', flags: values.length === 0 ? ['FEW-REPLICATIONS'] : [] }
   }
-  // A mean over the finite ones alone would hide the infinite ones.
-  const plain = (): Estimate => around(meanInterval(infinite > 0 ? [] : values, confidence), 'replication-t', base)
-  if (ratio === undefined) return plain()
+  // A mean over the finite values alone would hide the infinite values.
+  if (ratio === undefined)
+    return symmetricEstimate(meanInterval(infinite > 0 ? [] : values, confidence), 'replication-t', base)
   const pairs = runs
     .map((run) => [run.responses[ratio[0]] ?? NaN, run.responses[ratio[1]] ?? NaN] as const)
     .filter(([over, under]) => Number.isFinite(over) && Number.isFinite(under))
@@ -194,10 +194,10 @@ function ofReplications(
     pairs.map(([, under]) => under),
     confidence,
   )
-  return around(totals, 'ratio-of-totals', { count: pairs.length, infinite: 0 })
+  return symmetricEstimate(totals, 'ratio-of-totals', { count: pairs.length, infinite: 0 })
 }
 
-function around(
+function symmetricEstimate(
   { mean, halfWidth }: MeanInterval,
   method: SummaryMethod,
   { count, infinite }: { count: number; infinite: number },
@@ -215,9 +215,9 @@ export function sketchesOf(metric: string, runs: readonly RunRecord[]): string[]
 
 /**
  * A quantile of the observations of all runs.
- * @param sketches one of each run
+ * @param sketches a sketch of each run
  * @param values the quantiles of the single runs
- * @param areExact whether the model has computed those without a histogram
+ * @param areExact whether the model has computed these quantiles without a histogram
  */
 export function pooledEstimate(
   sketches: readonly string[],
@@ -227,40 +227,46 @@ export function pooledEstimate(
   areExact: boolean,
 ): Estimate {
   const parsed = sketches.map((text) => parseSketch(text))
-  const { count, estimate: found, halfWidth, effective, needed } = pooledQuantile(parsed, quantile, confidence)
-  const beyond = Number.isNaN(found) ? undefined : quantileBound(parsed, quantile, confidence)
-  if (beyond !== undefined) {
-    const bound = around({ count, mean: beyond.bound, halfWidth: NaN }, 'pooled+jackknife-t', { count, infinite: 0 })
-    const flag = beyond.isInfinite ? 'AMONG-FAILURES' : 'NEAR-FAILURES'
-    return { ...bound, flags: [...bound.flags, flag, boundFlag(beyond.bound)] }
+  const { count, estimate: pooled, halfWidth, effective, needed } = pooledQuantile(parsed, quantile, confidence)
+  const failureBound = Number.isNaN(pooled) ? undefined : quantileBound(parsed, quantile, confidence)
+  if (failureBound !== undefined) {
+    const bound = symmetricEstimate({ count, mean: failureBound.bound, halfWidth: NaN }, 'pooled+jackknife-t', {
+      count,
+      infinite: 0,
+    })
+    const flag = failureBound.isInfinite ? 'AMONG-FAILURES' : 'NEAR-FAILURES'
+    return { ...bound, flags: [...bound.flags, flag, boundFlag(failureBound.bound)] }
   }
-  // A sketch is accurate to 0.8 %, but each run's own quantile is exact, and the pooled one lies between those. So the
+  // A sketch is accurate to 0.8 %, but each run's own quantile is exact, and the pooled quantile lies between them. So the
   // estimate is clamped to their range, if that moves it by at most 1 %.
-  const between = Math.min(largest(values), Math.max(smallest(values), found))
+  const clamped = Math.min(largest(values), Math.max(smallest(values), pooled))
   // A quantile of counts, such as hops, is a count.
   const isWhole = parsed.every((sketch) => sketch.isWhole)
-  const nearest = isWhole || (areExact && values.every(Number.isInteger)) ? Math.round(between) : between
-  const estimate = Math.abs(nearest - found) <= 0.01 * Math.abs(found) ? nearest : found
-  const base = around({ count, mean: estimate, halfWidth }, 'pooled+jackknife-t', { count, infinite: 0 })
-  const short = effective < needed ? [flagWith('FEWTAIL', Math.floor(effective))] : []
+  const nearest = isWhole || (areExact && values.every(Number.isInteger)) ? Math.round(clamped) : clamped
+  const estimate = Math.abs(nearest - pooled) <= 0.01 * Math.abs(pooled) ? nearest : pooled
+  const base = symmetricEstimate({ count, mean: estimate, halfWidth }, 'pooled+jackknife-t', { count, infinite: 0 })
+  const tailFlags = effective < needed ? [flagWith('FEWTAIL', Math.floor(effective))] : []
   // A quantile is never below 0 where no observation is.
   const low = parsed.some(hasNegative) ? base.low : Math.max(0, base.low)
-  const whole = isWhole && found < exactIntegers ? wholeQuantile(parsed, quantile, confidence) : undefined
-  return { ...base, low, ...whole, flags: [...base.flags, ...short] }
+  const integerEstimate = isWhole && pooled < exactIntegers ? wholeQuantile(parsed, quantile, confidence) : undefined
+  return { ...base, low, ...integerEstimate, flags: [...base.flags, ...tailFlags] }
 }
 
 /**
  * The finished runs of one design point, in which a ratio of totals has the ratio plus the run's scaled residual as its response
- * (delta method). A t-test of these is one of the ratio. A ratio stays as it is if a run lacks one of its terms.
+ * (delta method). A t-test of these responses tests the ratio. A ratio stays as it is if a run lacks one of its terms.
  */
 export function linearised({ name, ratio }: MetricDescription, runs: readonly RunRecord[]): readonly RunRecord[] {
   if (ratio === undefined) return runs
-  const [over, under] = ratio.map((term) => runs.map(({ responses }) => responses[term] ?? NaN))
-  const per = moments(under!).mean
-  const whole = moments(over!).mean / per
-  if (!Number.isFinite(whole)) return runs
+  const [numerators, denominators] = ratio.map((term) => runs.map(({ responses }) => responses[term] ?? NaN))
+  const meanDenominator = moments(denominators!).mean
+  const totalRatio = moments(numerators!).mean / meanDenominator
+  if (!Number.isFinite(totalRatio)) return runs
   return runs.map((run, i) => ({
     ...run,
-    responses: { ...run.responses, [name]: whole + (over![i]! - whole * under![i]!) / per },
+    responses: {
+      ...run.responses,
+      [name]: totalRatio + (numerators![i]! - totalRatio * denominators![i]!) / meanDenominator,
+    },
   }))
 }

@@ -11,6 +11,10 @@ interface FlagDefinition<Name> {
   readonly overrides?: readonly Name[]
   /** Set if the interval may miss the true value. `cut-off`: the cause is unfinished work at the end of the runs. */
   readonly bias?: 'cut-off' | 'other'
+  /** Set if it concerns only the width of the interval, which the test for the best value of a table allows for. */
+  readonly isTestable?: true
+  /** Set if `quickstart` need not name it beside an estimate. */
+  readonly isQuiet?: true
   /** For the manual, in Markdown. The number of a flag is called n or x. */
   readonly meaning: string
   /** For the manual and for lint. */
@@ -187,6 +191,7 @@ const definitions = {
     note: 'never seen in these runs',
   },
   UNANSWERED: {
+    isQuiet: true,
     meaning:
       'A latency omits the fraction x of requests that [failed or hang](../systems/verdicts.md#failed-and-hanging-requests). It is flagged above 1 %, or for a percentile above half of its tail (0.05 % for p99.9).',
     remedy: 'Report the success rate too.',
@@ -198,8 +203,13 @@ const definitions = {
     note: 'with the requests that got a wrong answer',
   },
   'OR-WRONG': { meaning: 'With `UNANSWERED`: x counts wrong answers too.', remedy: 'Report the success rate.' },
-  WIDE: { meaning: 'The half-width exceeds 10 % of the estimate.', remedy: 'Add replications.' },
-  'TARGET-MISSED': { meaning: "The half-width exceeds the study's target.", remedy: 'Raise `max`.' },
+  WIDE: {
+    isTestable: true,
+    isQuiet: true,
+    meaning: 'The half-width exceeds 10 % of the estimate.',
+    remedy: 'Add replications.',
+  },
+  'TARGET-MISSED': { isTestable: true, meaning: "The half-width exceeds the study's target.", remedy: 'Raise `max`.' },
   COVERS: {
     meaning:
       "A minimum or maximum over the runs bounds at least the fraction x of all possible runs, at the study's confidence.",
@@ -207,6 +217,8 @@ const definitions = {
     footnote: 'The most extreme run, which has no interval.',
   },
   GAIN: {
+    isTestable: true,
+    isQuiet: true,
     meaning: '[Variance reduction](#variance-reduction) divided the variance by x.',
     remedy: 'Turn it off if x is below 1.',
   },
@@ -214,3 +226,7 @@ const definitions = {
 
 export const flagTable: Readonly<Record<FlagName, FlagDefinition<FlagName>>> = definitions
 export const flagNames = Object.keys(flagTable) as readonly FlagName[]
+
+/** The names of the flags whose entries have a property. */
+export const flagsWith = (property: keyof FlagDefinition<FlagName>): FlagName[] =>
+  flagNames.filter((name) => flagTable[name][property] !== undefined)

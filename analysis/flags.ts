@@ -21,10 +21,11 @@ export const hasBareFlag = (flags: Flags, name: FlagName): boolean => flags.incl
 export const onlyFlags = (flags: Flags, ...names: FlagName[]): string[] => flags.filter((flag) => isNamed(flag, names))
 export const withoutFlags = (flags: Flags, ...names: FlagName[]): string[] =>
   flags.filter((flag) => !isNamed(flag, names))
+export const areSameFlags = (a: Flags, b: Flags): boolean => a.join() === b.join()
 
 /** The number of a flag such as `CENSORED=3`. */
 export function numberIn(flags: Flags, name: FlagName): number | undefined {
-  const flag = flags.find((text) => text.startsWith(`${name}=`))
+  const flag = flags.find((spelt) => spelt.startsWith(`${name}=`))
   return flag === undefined ? undefined : Number(flag.slice(name.length + 1))
 }
 
@@ -55,7 +56,7 @@ export interface Flagged {
   readonly unit: string
 }
 
-/** Whether the true value lies above the estimate. That is known of a time; a success rate that is cut off is too high. */
+/** Whether the true value lies above the estimate. That is known only for a time: a success rate that is cut off is too high. */
 export const isTooLow = ({ flags, unit }: Omit<Flagged, 'estimate'>): boolean => unit === 's' && isCutOff(flags)
 
 /** Whether no run observed a metric, and no flag gives a reason: as a rule, the metric does not apply to the setting. */

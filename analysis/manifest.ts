@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { writeWholeFile } from './atomic-file.ts'
 import { designOrder } from './design-order.ts'
-import { AnalysisError, fileError } from './errors.ts'
+import { AnalysisError, fileError, messageOf } from './errors.ts'
 import { fromJson, toJson } from './json.ts'
 import type { PlainValue, RunRecord, StudyDescription } from './record.ts'
 import { olderSchema, upgradedManifest } from './upgrade/folder.ts'
@@ -154,7 +154,7 @@ function otherParameters(
 
 /**
  * Where the files of a chart are, relative to the results folder.
- * @param folder Other than the folder of the declared charts for one that is drawn in another way.
+ * @param folder Another folder than `charts`, for a chart that is drawn otherwise than it is declared.
  */
 export function chartFiles(id: string, folder = 'charts'): Required<ChartFiles> {
   const file = (extension: string): string => `${folder}/${id}.${extension}`
@@ -171,7 +171,7 @@ export function chartFiles(id: string, folder = 'charts'): Required<ChartFiles> 
   }
 }
 
-/** The same as a list. */
+/** The paths of `chartFiles`, as a list. */
 export function pathsOfChart(id: string, folder?: string): string[] {
   const { id: _, ...files } = chartFiles(id, folder)
   return Object.values(files)
@@ -179,14 +179,14 @@ export function pathsOfChart(id: string, folder?: string): string[] {
 
 /** The files that a chart of this kind has. */
 export function listedFiles({ id, kind }: StudyDescription['charts'][number]): ChartFiles {
-  const { tex, md, ...ofPicture } = chartFiles(id)
-  if (kind === 'map') return { ...ofPicture, spec: '' }
-  return kind === 'table' ? { ...ofPicture, svg: '', pdf: '', png: '', spec: '', tex, md } : ofPicture
+  const { tex, md, ...pictureFiles } = chartFiles(id)
+  if (kind === 'map') return { ...pictureFiles, spec: '' }
+  return kind === 'table' ? { ...pictureFiles, svg: '', pdf: '', png: '', spec: '', tex, md } : pictureFiles
 }
 
 /**
  * Commit and dirty flag of the git repository that a folder is part of; nulls where there is none, or no git.
- * @param folder One that is only installed in a project, as in node_modules, is no part of its repository.
+ * @param folder A folder that is only installed in a project, as in node_modules, is no part of the project's repository.
  */
 export function codeState(folder: string): CodeState {
   // The second revision exists only if the folder is in the commit.
@@ -229,25 +229,25 @@ export interface Results {
 }
 
 /**
- * Reads the manifest of a folder, unless it comes with one.
+ * Reads the manifest of a folder, unless the results already have their manifest.
  * @throws AnalysisError as `readManifest` does
  */
-export function resultsOf(given: string | Results): Results {
-  return typeof given === 'string' ? { folder: given, manifest: readManifest(given) } : given
+export function resultsOf(results: string | Results): Results {
+  return typeof results === 'string' ? { folder: results, manifest: readManifest(results) } : results
 }
 
 export function hasManifest(resultsDir: string): boolean {
   return existsSync(join(resultsDir, 'manifest.json'))
 }
 
-/** Whether a folder has the results of one variant, below those of its study. */
+/** Whether a folder has the results of one variant, below the results of its study. */
 export function isOfVariant(folder: string): boolean {
   return basename(dirname(folder)) === variantsFolder && hasManifest(dirname(dirname(folder)))
 }
 
 /**
  * The manifest of a folder of results.
- * @throws AnalysisError when there is none, or when it is broken or of another format.
+ * @throws AnalysisError when the manifest is missing, broken or of another format.
  */
 export function readManifest(resultsDir: string): Manifest {
   const path = join(resultsDir, 'manifest.json')
@@ -261,26 +261,28 @@ export function readManifest(resultsDir: string): Manifest {
   try {
     data = fromJson(text)
   } catch (cause) {
-    const said = cause instanceof Error ? cause.message : String(cause)
-    throw new AnalysisError(`${path} is not valid JSON: ${said}. Delete the file and run the study again.`, { cause })
+    throw new AnalysisError(
+      `${path} is not valid JSON: ${messageOf(cause)}. Delete the file and run the study again.`,
+      { cause },
+    )
   }
-  const manifest = checked(path, data)
+  const manifest = checkedManifest(path, data)
   return manifest.schema === manifestSchema
     ? manifest
     : { ...upgradedManifest(resultsDir, manifest), schema: manifestSchema }
 }
 
-function checked(path: string, data: unknown): Manifest {
-  const found = (data as { schema?: unknown } | null)?.schema
-  if (found !== manifestSchema && found !== olderSchema) {
-    const given = found === undefined ? 'no "schema"' : `schema ${JSON.stringify(found)}`
-    throw new AnalysisError(`${path} has ${given}; expected "${manifestSchema}", as written by \`meanwhile run\`.`)
+function checkedManifest(path: string, data: unknown): Manifest {
+  const schema = (data as { schema?: unknown } | null)?.schema
+  if (schema !== manifestSchema && schema !== olderSchema) {
+    const actual = schema === undefined ? 'no "schema"' : `schema ${JSON.stringify(schema)}`
+    throw new AnalysisError(`${path} has ${actual}; expected "${manifestSchema}", as written by \`meanwhile run\`.`)
   }
   const [issue] = usedFields.safeParse(data, { reportInput: true }).error?.issues ?? []
   if (issue === undefined) return data as Manifest
   const place = z.core.toDotPath(issue.path)
-  const given = issue.input === undefined ? `no "${place}"` : `"${place}": ${JSON.stringify(issue.input)}`
-  throw new AnalysisError(`${path} has ${given}; expected ${issue.message}. Delete the file and run the study again.`)
+  const actual = issue.input === undefined ? `no "${place}"` : `"${place}": ${JSON.stringify(issue.input)}`
+  throw new AnalysisError(`${path} has ${actual}; expected ${issue.message}. Delete the file and run the study again.`)
 }
 
 // The error of each schema is the noun phrase that follows "expected".

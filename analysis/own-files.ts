@@ -59,6 +59,7 @@ export function hashOfFile(path: string): string {
 export const hashOfText = (text: string | Uint8Array): string => new ContentHash().add(Buffer.from(text)).digest()
 
 export const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile()
+export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory()
 
 /** Whether there is a file at a path, and its first 64 KiB match. */
 export function beginsWith(path: string, signature: RegExp): boolean {

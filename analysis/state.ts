@@ -14,8 +14,8 @@ export type State = (typeof states)[number]
 /** The most serious is last. */
 export const states = ['measured', 'rough', 'overloaded', 'invalid'] as const
 
-/** After one event, the upper 95 % limit of a Poisson count is 5.6. After more events it is a smaller multiple of their number. */
-const mostTimesSeen = 5.6
+/** After one event, the upper 95 % limit of a Poisson count is 5.6. After more events, the ratio of limit to count is smaller. */
+const poissonLimitRatio = 5.6
 /** A share that is known to be this close to 0 or 1 needs no further events. */
 const closeToEdge = 0.01
 
@@ -25,7 +25,7 @@ const closeToEdge = 0.01
  */
 export function boundOfRareShare({ flags, estimate, unit }: Flagged): number | undefined {
   if (unit !== '1' || !hasFlag(flags, 'FEW-EVENTS')) return undefined
-  const distance = mostTimesSeen * Math.min(estimate, 1 - estimate)
+  const distance = poissonLimitRatio * Math.min(estimate, 1 - estimate)
   if (!(distance > 0 && distance <= closeToEdge)) return undefined
   return estimate < 0.5 ? closeToEdge : 1 - closeToEdge
 }
@@ -45,11 +45,11 @@ export const stateOf = (row: Flagged): State => gravest(decidingFlags(row).map((
 /** The state of a design point, given its estimates. */
 export const gravestState = (rows: readonly Flagged[]): State => gravest(rows.map(stateOf))
 
-const gravest = (found: readonly (State | undefined)[]): State =>
-  states.findLast((state) => found.includes(state)) ?? 'measured'
+const gravest = (rowStates: readonly (State | undefined)[]): State =>
+  states.findLast((state) => rowStates.includes(state)) ?? 'measured'
 
 /** How often each state occurs, in the order of `states`. States that do not occur are left out. */
-export const countStates = (found: readonly (State | undefined)[]): { state: State; count: number }[] =>
+export const countStates = (rowStates: readonly (State | undefined)[]): { state: State; count: number }[] =>
   states
-    .map((state) => ({ state, count: found.filter((other) => other === state).length }))
+    .map((state) => ({ state, count: rowStates.filter((other) => other === state).length }))
     .filter(({ count }) => count > 0)

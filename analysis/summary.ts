@@ -29,15 +29,15 @@ export { type SummaryMethod, summaryMethods } from './estimate.ts'
 /** Relative half-width above which an estimate is flagged `WIDE`. */
 const wideRelativeHalfWidth = 0.1
 
-/** What is known of one metric at one design point beside its runs. */
+/** A flag for one metric at one design point, which the pilot runs or the test of settling have found. */
 export interface PointNote {
   readonly point: string
   readonly metric: string
-  /** `UNSTABLE`: it still grows at the end of the runs; `SHORT`: they are too short to tell where the warm-up ends; for the others see `flag-table.ts`. */
+  /** `UNSTABLE`: the metric still grows at the end of the runs. `SHORT`: the runs do not show where the warm-up ends. */
   readonly flag: 'UNSTABLE' | 'SHORT' | 'OVERLOADED' | 'ADAPTING' | 'RISING' | 'FALLING'
-  /** Beside `OVERLOADED`, if only the runs show it, as in a collapse: the number of those that do. */
+  /** With `OVERLOADED`, if only the runs show the overload, as in a collapse: the number of runs that show it. */
   readonly collapsed?: number
-  /** Beside `collapsed`: it concerns the metric only if that has not settled. A utilisation, for example, has. */
+  /** With `collapsed`: the note applies only if the metric has not settled. A utilisation, for example, settles. */
   readonly ifUnsettled?: true
 }
 
@@ -83,16 +83,19 @@ export function summarise(
   return [...points].flatMap(([point, runs]) => {
     const reduction = reductionAt(study, (metric) => closedForms.get(`${point} ${metric}`)?.value)
     const rows = new Map<string, SummaryRow>()
-    const add = (metric: MetricDescription): void => {
+    const addRow = (metric: MetricDescription): void => {
       const closedForm = closedForms.get(`${point} ${metric.name}`)?.value
       const sources = metric.derived && usedBy(metric, study.metrics).flatMap(({ name }) => rows.get(name) ?? [])
-      const known = { closedForm, notes: notesAt.get(point) ?? [], confidence, reduction, sources }
+      const facts = { closedForm, notes: notesAt.get(point) ?? [], confidence, reduction, sources }
       const isMultiple = metric.derived?.isMultiple
-      rows.set(metric.name, isMultiple ? multipleOf(sources![0]!, metric, runs) : estimate(study, metric, runs, known))
+      rows.set(
+        metric.name,
+        isMultiple ? multipleOf(sources![0]!, metric, runs) : simulatedRow(study, metric, runs, facts),
+      )
     }
-    for (const metric of study.metrics) if (metric.derived === undefined) add(metric)
+    for (const metric of study.metrics) if (metric.derived === undefined) addRow(metric)
     orderPercentiles(rows, study.metrics, runs)
-    for (const metric of study.metrics) if (metric.derived !== undefined) add(metric)
+    for (const metric of study.metrics) if (metric.derived !== undefined) addRow(metric)
     return study.metrics.flatMap(({ name }) => {
       const simulated = rows.get(name)!
       const { value = NaN, isAssumed } = closedForms.get(`${point} ${name}`) ?? {}
@@ -102,7 +105,7 @@ export function summarise(
   })
 }
 
-/** Two percentiles in one bucket of a sketch can come out in the wrong order. The lower one then takes the value of the higher. */
+/** Two percentiles in one bucket of a sketch can come out in the wrong order. The lower percentile then takes the value of the higher. */
 function orderPercentiles(
   rows: Map<string, SummaryRow>,
   metrics: readonly MetricDescription[],
@@ -112,17 +115,18 @@ function orderPercentiles(
   const observed = ({ name, pooledWith = name, of = pooledWith }: MetricDescription): string =>
     sketchesOf(of, runs).join('|')
   for (const percentiles of Map.groupBy(pooled, observed).values()) {
-    let above = Infinity
+    let higherEstimate = Infinity
     for (const { name } of percentiles.toSorted((a, b) => b.quantile! - a.quantile!)) {
       const row = rows.get(name)!
-      if (row.estimate > above) rows.set(name, { ...row, estimate: above, low: Math.min(row.low, above) })
-      else if (row.estimate < above) above = row.estimate
+      if (row.estimate > higherEstimate)
+        rows.set(name, { ...row, estimate: higherEstimate, low: Math.min(row.low, higherEstimate) })
+      else if (row.estimate < higherEstimate) higherEstimate = row.estimate
     }
   }
 }
 
-/** What is known of a metric at a design point beside its runs. */
-interface AtPoint {
+/** What an estimate needs besides the runs of its design point. */
+interface PointFacts {
   closedForm: number | undefined
   notes: readonly PointNote[]
   confidence: number
@@ -131,80 +135,87 @@ interface AtPoint {
   sources: readonly SummaryRow[] | undefined
 }
 
-/** The row of a metric that is a multiple of another one in every run. */
+/** The row of a metric that is a multiple of another metric in every run. */
 function multipleOf(source: SummaryRow, { name, unit }: MetricDescription, runs: readonly RunRecord[]): SummaryRow {
   const factors = runs.map(({ responses }) => (responses[name] ?? NaN) / (responses[source.metric] ?? NaN))
   const factor = factors.find(Number.isFinite) ?? (runs.some(({ responses }) => responses[name] === 0) ? 0 : NaN)
   const [low, high] = (factor < 0 ? [source.high, source.low] : [source.low, source.high]).map((end) => end * factor)
-  const kept = withoutFlags(source.flags, 'MORE-THAN', 'TARGET-MISSED', 'ADAPTING', 'RISING', 'FALLING')
-  const flags = kept.map((flag) => (hasFlag([flag], 'AT-LEAST', 'AT-MOST') ? ('FEW-EVENTS' satisfies Flag) : flag))
+  const keptFlags = withoutFlags(source.flags, 'MORE-THAN', 'TARGET-MISSED', 'ADAPTING', 'RISING', 'FALLING')
+  const flags = keptFlags.map((flag) => (hasFlag([flag], 'AT-LEAST', 'AT-MOST') ? ('FEW-EVENTS' satisfies Flag) : flag))
   if (factor > 0 && hasFlag(source.flags, 'MORE-THAN')) flags.push(boundFlag(source.estimate * factor))
   return { ...source, metric: name, unit, estimate: source.estimate * factor, low: low!, high: high!, flags }
 }
 
-/** @param runs At least one, all of one design point. */
-function estimate(
+/**
+ * Estimates a metric and sets its flags, in the order that `summary.csv` has.
+ * @param runs At least one, all of one design point.
+ */
+function simulatedRow(
   study: StudyDescription,
   metric: MetricDescription,
   runs: readonly RunRecord[],
-  { closedForm, notes, confidence, reduction, sources }: AtPoint,
+  { closedForm, notes, confidence, reduction, sources }: PointFacts,
 ): SummaryRow {
   const finished = runs.filter((run) => run.stop !== 'error')
   const { point = '', parameters = {} } = runs[0] ?? {}
-  const found = estimateMetric(metric, finished, confidence, reduction)
+  const computed = estimateMetric(metric, finished, confidence, reduction)
+
+  // Whether the metric has a mean at all.
   const metricNotes = notes.filter((note) => note.metric === metric.name)
-  const noted = new Set(metricNotes.flatMap(({ flag, collapsed }) => (collapsed === undefined ? flag : [])))
+  const notedFlags = new Set(metricNotes.flatMap(({ flag, collapsed }) => (collapsed === undefined ? flag : [])))
   const sourceFlags = sources?.flatMap((source) => source.flags) ?? []
   const inherits = (name: FlagName): boolean => hasBareFlag(sourceFlags, name)
   const noMean =
     sources === undefined
-      ? whyNoMean(metric, finished, closedForm, noted.has('UNSTABLE'))
+      ? whyNoMean(metric, finished, closedForm, notedFlags.has('UNSTABLE'))
       : (['UNSTABLE', 'INFINITE'] as const).find(inherits)
-  const unstable = noMean === 'UNSTABLE'
-  const { estimate, low, high } = noMean === undefined ? found : { estimate: NaN, low: NaN, high: NaN }
-  const interval = { count: found.count, mean: estimate, halfWidth: (high - low) / 2 }
-  const fewEvents = fewEventsOf(metric, finished, found, { confidence, closedForm })
-  const flags: Flag[] = noMean === undefined ? [...found.flags, ...fewEvents.flags] : [noMean]
+  const { estimate, low, high } = noMean === undefined ? computed : { estimate: NaN, low: NaN, high: NaN }
+  const interval = { count: computed.count, mean: estimate, halfWidth: (high - low) / 2 }
+
+  // Flags of the method, and of rare events.
+  const fewEvents = fewEventsOf(metric, finished, computed, { confidence, closedForm })
+  const flags: Flag[] = noMean === undefined ? [...computed.flags, ...fewEvents.flags] : [noMean]
   const isUnseen = low === high && fewEvents.flags.length === 0 && hasFlag(sourceFlags, 'AT-LEAST', 'AT-MOST')
   if ((inherits('FEW-EVENTS') || isUnseen) && !hasFlag(flags, 'FEW-EVENTS')) flags.push('FEW-EVENTS')
-  // A value that must be the same in every run has no interval that could be wrong.
+
+  // Flags of the run length. A value that must be the same in every run has no interval that could be wrong.
   const mayVary = !Number.isNaN(estimate) && (low !== high || fewEvents.flags.length > 0)
   // A throughput can be the same in every run only because each counts the same few rounds of its clients.
   const lengthRemarks =
     mayVary || (isThroughput(metric) && estimate > 0 && estimate !== closedForm)
-      ? remarksOnLength(metric, found, finished)
+      ? remarksOnLength(metric, computed, finished)
       : []
-  const drift = noMean !== undefined || noted.has('OVERLOADED') ? undefined : driftIn(metric, finished)
+  const drift = noMean !== undefined || notedFlags.has('OVERLOADED') ? undefined : driftIn(metric, finished)
   // No run is long enough under overload, and any run is long enough for a value that cannot vary.
-  if (noMean !== undefined || noted.has('OVERLOADED') || (!mayVary && estimate === closedForm)) noted.delete('SHORT')
-  for (const flag of biasOfWarmUp(metric, finished)) noted.add(flag)
-  const stillRises = noMean === undefined && noted.has('UNSTABLE')
-  if (stillRises || isBelowCapacity(metric, found, closedForm, finished)) noted.add('RISING')
+  if (noMean !== undefined || notedFlags.has('OVERLOADED') || (!mayVary && estimate === closedForm))
+    notedFlags.delete('SHORT')
+  for (const flag of biasOfWarmUp(metric, finished)) notedFlags.add(flag)
+  const stillRises = noMean === undefined && notedFlags.has('UNSTABLE')
+  if (stillRises || isBelowCapacity(metric, computed, closedForm, finished)) notedFlags.add('RISING')
   // The longer a queue grows, the fewer requests meet their objective.
-  if (metric.withinSlo && lengthRemarks.length > 0) noted.add('FALLING')
+  if (metric.withinSlo && lengthRemarks.length > 0) notedFlags.add('FALLING')
   const isBiased = lengthRemarks.some(({ replications }) => replications === undefined)
-  const unsettled = Number.isNaN(estimate) ? [] : unsettledFlags(noted, drift, isBiased)
-  if (
-    noted.has('SHORT') ||
-    lengthRemarks.length > 0 ||
-    drift === 'UNKNOWN' ||
-    unsettled.length > 0 ||
-    inherits('SHORT')
-  )
+  const unsettled = Number.isNaN(estimate) ? [] : unsettledFlags(notedFlags, drift, isBiased)
+  const isShort = notedFlags.has('SHORT') || inherits('SHORT') || lengthRemarks.length > 0
+  if (isShort || drift === 'UNKNOWN' || unsettled.length > 0)
     for (const flag of ['SHORT' as const, ...unsettled]) flags.push(flag)
-  const used = sources?.map((source) => study.metrics.find(({ name }) => name === source.metric)!) ?? [metric]
-  const censored = finished.filter((run) => used.some((source) => isCensored(run, source))).length
-  const applying = metricNotes.filter(({ ifUnsettled }) => !ifUnsettled || censored > 0 || hasFlag(flags, 'SHORT'))
-  if (noted.has('OVERLOADED') || inherits('OVERLOADED')) flags.push('OVERLOADED')
-  else addCount(flags, 'OVERLOADED', collapsedRuns(applying, sources))
+
+  // Flags that count runs or requests.
+  const usedMetrics = sources?.map((source) => study.metrics.find(({ name }) => name === source.metric)!) ?? [metric]
+  const censoredRuns = finished.filter((run) => usedMetrics.some((source) => isCensored(run, source))).length
+  const applyingNotes = metricNotes.filter(
+    ({ ifUnsettled }) => !ifUnsettled || censoredRuns > 0 || hasFlag(flags, 'SHORT'),
+  )
+  if (notedFlags.has('OVERLOADED') || inherits('OVERLOADED')) flags.push('OVERLOADED')
+  else addCount(flags, 'OVERLOADED', collapsedRuns(applyingNotes, sources))
   addCount(flags, 'FAILED', runs.length - finished.length)
-  addCount(flags, 'MISSING', finished.length - found.count)
-  addCount(flags, 'INFINITE', found.infinite)
-  addCount(flags, 'CENSORED', censored)
+  addCount(flags, 'MISSING', finished.length - computed.count)
+  addCount(flags, 'INFINITE', computed.infinite)
+  addCount(flags, 'CENSORED', censoredRuns)
   const isAmongFailures =
-    Math.abs(estimate) === Infinity && used.some((source) => runsAmongFailures(source, finished).length > 0)
+    Math.abs(estimate) === Infinity && usedMetrics.some((source) => runsAmongFailures(source, finished).length > 0)
   if (isAmongFailures) flags.push('AMONG-FAILURES')
-  const unended = Number.isNaN(estimate) ? 0 : unendedRuns(metric, used, finished).length
+  const unended = Number.isNaN(estimate) ? 0 : unendedRuns(metric, usedMetrics, finished).length
   if (unended > 0 && keepsBound(metric)) flags.push(boundFlag(estimate))
   // The direction of the bias is unknown.
   else if (!hasFlag(flags, 'CENSORED')) addCount(flags, 'CENSORED', unended)
@@ -218,11 +229,13 @@ function estimate(
   addCount(flags, 'LAW', finished.filter((run) => hasRemark(run, 'law')).length)
   if (finished.some(isCoarse)) flags.push('COARSE')
   addCount(flags, 'UNFINISHED', study.replications - runs.length)
+
+  // Flags of the interval's width.
   if (relativeHalfWidth(interval) > wideRelativeHalfWidth) flags.push('WIDE')
   const target = study.replicationRule?.until[plannedName(metric)]
-  const known = { ...interval, halfWidth: Math.max(interval.halfWidth, fewEvents.unseen) }
-  if (target !== undefined && !unstable && !isPrecise(known, target)) flags.push('TARGET-MISSED')
-  if (found.gain !== undefined && noMean === undefined) flags.push(flagWith('GAIN', toDigits(found.gain, 2)))
+  const withUnseen = { ...interval, halfWidth: Math.max(interval.halfWidth, fewEvents.unseen) }
+  if (target !== undefined && noMean !== 'UNSTABLE' && !isPrecise(withUnseen, target)) flags.push('TARGET-MISSED')
+  if (computed.gain !== undefined && noMean === undefined) flags.push(flagWith('GAIN', toDigits(computed.gain, 2)))
   return {
     study: study.name,
     point,
@@ -233,8 +246,8 @@ function estimate(
     low,
     high,
     confidence: Number.isNaN(high) ? NaN : confidence,
-    method: found.method,
-    replications: found.count,
+    method: computed.method,
+    replications: computed.count,
     flags,
   }
 }
@@ -248,10 +261,10 @@ function collapsedRuns(notes: readonly PointNote[], sources: readonly SummaryRow
 /** The remarks that the runs are too short for a metric. A throughput is the arrival rate long before a queue has settled. */
 function remarksOnLength(
   metric: MetricDescription,
-  found: Pick<SummaryRow, 'estimate' | 'high'>,
+  computed: Pick<SummaryRow, 'estimate' | 'high'>,
   runs: readonly RunRecord[],
 ): RunRemark[] {
-  const isSettled = isThroughput(metric) && keepsPace(found, runs)
+  const isSettled = isThroughput(metric) && keepsPace(computed, runs)
   return runs
     .flatMap(({ remarks = [] }) => remarks)
     .filter(
@@ -274,34 +287,35 @@ function isBelowCapacity(
  * autoscaler adapts, or while a cache and a queue both fill.
  * @param isBiased whether the runs are too short by the time scales that the model declares
  */
-function unsettledFlags(noted: ReadonlySet<FlagName>, drift: Drift | undefined, isBiased: boolean): FlagName[] {
+function unsettledFlags(notedFlags: ReadonlySet<FlagName>, drift: Drift | undefined, isBiased: boolean): FlagName[] {
   const directions = ['RISING', 'FALLING'] as const
-  if (noted.has('ADAPTING') && (isBiased || !directions.some((flag) => noted.has(flag)))) return ['ADAPTING']
-  return (['ADAPTING', ...directions] as const).filter((flag) => noted.has(flag) || flag === drift)
+  if (notedFlags.has('ADAPTING') && (isBiased || !directions.some((flag) => notedFlags.has(flag)))) return ['ADAPTING']
+  return (['ADAPTING', ...directions] as const).filter((flag) => notedFlags.has(flag) || flag === drift)
 }
 
 /** Where the true value may lie if the warm-up has dropped the fast requests of a run that ends by itself. */
 function biasOfWarmUp(metric: MetricDescription, runs: readonly RunRecord[]): ('RISING' | 'FALLING')[] {
   const remarks = runs.flatMap((run) => run.remarks ?? [])
-  const remark = remarks.find((found) => found.overstates && !spares(found, metric.name))
+  const remark = remarks.find((candidate) => candidate.overstates && !spares(candidate, metric.name))
   if (remark === undefined) return []
   if (isTime(metric)) return ['FALLING']
   return metric.kind === 'success' || remark.biases?.includes(metric.name) ? ['RISING', 'FALLING'] : []
 }
 
-/** Any backlog censors a time, and the metrics that it names. It censors a success rate if requests may hang, or more than 5 % of them are still open. */
-function isCensored(run: RunRecord, judged: MetricDescription): boolean {
-  const { name, of: observed = name, kind } = judged
+/** Any backlog censors a time, and the metrics that its remark names. A backlog censors a success rate if requests may hang, or more than 5 % of them are still open. */
+function isCensored(run: RunRecord, metric: MetricDescription): boolean {
+  const { name, of: observed = name, kind } = metric
   const backlogs = run.remarks?.filter((remark) => remark.kind === 'censored' && !spares(remark, observed)) ?? []
-  if (isTime(judged)) return backlogs.length > 0 || isUnrecovered(run, name)
+  if (isTime(metric)) return backlogs.length > 0 || isUnrecovered(run, name)
   if (backlogs.some(({ biases }) => biases?.includes(observed))) return true
-  // In a steady state, the calls that a part has open at the end are like those at the start. A terminating run lacks the latter.
-  if (run.terminating && name.includes('.') && isShare(judged) && kind !== 'utilisation') return backlogs.length > 0
+  // In a steady state, the calls that a part has open at the end are like those at the start. A terminating run starts with none.
+  if (run.terminating && name.includes('.') && isShare(metric) && kind !== 'utilisation') return backlogs.length > 0
   if (kind !== 'success' || backlogs.length === 0) return false
   const [source] = name.split('.')
   const prefix = source === name ? '' : `${source}.`
-  const of = (metric: string): number => run.responses[prefix + metric] ?? NaN
-  const leavesManyOpen = of('unfinished') * of('success') > 0.05 * of('throughput') * (run.horizon - run.warmUp)
+  const response = (key: string): number => run.responses[prefix + key] ?? NaN
+  const leavesManyOpen =
+    response('unfinished') * response('success') > 0.05 * response('throughput') * (run.horizon - run.warmUp)
   return (
     leavesManyOpen ||
     backlogs.some(({ subject, biases }) => subject === source || (prefix === '' && biases?.length === 0))
@@ -312,7 +326,7 @@ function isCensored(run: RunRecord, judged: MetricDescription): boolean {
 export const driftIn = (metric: MetricDescription, runs: readonly RunRecord[]): Drift | undefined =>
   driftOf(metric.pooledWith ?? metric.of ?? metric.name, runs, mayBeShare(metric))
 
-/** The shares of requests that put a latency in doubt, by their flags. A `failure` counts the wrong answers already. */
+/** The shares of requests that a latency omits or miscounts, by their flags. A `failure` counts the wrong answers already. */
 function failedShares(metric: MetricDescription, runs: readonly RunRecord[]): [FlagName, number][] {
   const isWrongApart = metric.failure === undefined || countsFailures(metric, runs)
   const wrong = isWrongApart ? unansweredIn({ failure: metric.wrong }, runs) : 0
@@ -334,9 +348,9 @@ export function gainsOf(summary: readonly SummaryRow[]): Map<string, number> {
 }
 
 /**
- * Why a metric has no mean to be estimated, though its runs have numbers: it does not settle, or its mean is infinite.
+ * Why a metric has no mean to be estimated, though its runs have numbers: the metric does not settle, or its mean is infinite.
  * @param finished runs of one design point, without failed ones
- * @param isGrowing it still grew at the end of the pilot runs
+ * @param isGrowing whether the metric still grew at the end of the pilot runs
  */
 export function whyNoMean(
   metric: MetricDescription,
@@ -346,7 +360,7 @@ export function whyNoMean(
 ): 'UNSTABLE' | 'INFINITE' | undefined {
   // The capacity bounds a throughput and a utilisation under any load.
   if (isThroughput(metric) || metric.kind === 'utilisation') return undefined
-  // Anything else that has a limit although nothing settles has a closed form to say so.
+  // Any other metric that converges under overload has a finite closed form.
   const isUnstable = finished.some((run) => isUnbounded(metric, run)) && !Number.isFinite(closedForm ?? NaN)
   if (isGrowing || isUnstable) return 'UNSTABLE'
   // The mean of some runs is finite for any distribution, and says nothing of an infinite true mean.

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { checkFlows, checkPackets } from '../engine/index.ts'
 import { packageRoot } from '../models/framework/package-root.ts'
+import { messageOf } from '../analysis/errors.ts'
 
 /**
  * `npm run conformance` checks the engine's networks against the JSON cases in engine/network/conformance, or in the
@@ -33,7 +34,7 @@ function problemsOf(folder: string, name: string, check: (text: string) => strin
   try {
     return check(readFileSync(join(folder, name), 'utf8'))
   } catch (error) {
-    return [`not understood: ${error instanceof Error ? error.message : String(error)}`]
+    return [`not understood: ${messageOf(error)}`]
   }
 }
 

@@ -1,6 +1,5 @@
 // Runs the examples of the help and the fixed commands of messages, in one folder. Add here what a new one needs.
-import { cpSync, readFileSync, rmSync } from 'node:fs'
-import { globSync } from 'tinyglobby'
+import { cpSync, globSync, readFileSync, rmSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { quickstartStudies } from '../experiments/run/sweep/quickstart.ts'
 import { linkTo } from '../experiments/study/study-link.ts'

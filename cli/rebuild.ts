@@ -4,23 +4,14 @@
  * @module
  */
 import { spawnSync } from 'node:child_process'
-import {
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { factsFile } from '../models/framework/catalogue/facts-index.ts'
 import { buildRoot, packageRoot } from '../models/framework/package-root.ts'
 import { sourceFiles } from '../models/framework/catalogue/source-files.ts'
 import { note, warn } from './terminal/terminal.ts'
+import { scratchFolder } from '../analysis/scratch-folder.ts'
 
 const compiler = join(packageRoot, 'node_modules', 'typescript', 'bin', 'tsc')
 const settings = join(packageRoot, 'tsconfig.build.json')
@@ -64,7 +55,7 @@ export function importBuilt<T>(path: string): Promise<T> {
  * @param files paths below models/
  */
 function compile(files: readonly string[]): void {
-  const folder = mkdtempSync(join(tmpdir(), 'meanwhile-compile-'))
+  using scratch = scratchFolder('compile')
   const options = { incremental: false, noCheck: true, noResolve: true, lib: ['es5'], types: [], declaration: false }
   const config = {
     extends: settings,
@@ -72,12 +63,11 @@ function compile(files: readonly string[]): void {
     files: files.map((file) => join(sources, file)),
     include: [],
   }
-  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config))
-  const { stdout } = spawnSync(process.execPath, [compiler, '-p', folder, '--pretty', 'false'], {
+  writeFileSync(join(scratch.path, 'tsconfig.json'), JSON.stringify(config))
+  const { stdout } = spawnSync(process.execPath, [compiler, '-p', scratch.path, '--pretty', 'false'], {
     cwd: packageRoot,
     encoding: 'utf8',
   })
-  rmSync(folder, { recursive: true })
   for (const file of files) {
     const broken = stdout.split('\n').find((line) => line.startsWith(`${join('models', file)}(`))
     if (broken !== undefined) replaceBroken(file, broken)

@@ -1,8 +1,7 @@
 // Builds the targets that its arguments name, `package` and `explorer`, unless their inputs are as the last build found them.
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { globSync } from 'tinyglobby'
+import { existsSync, globSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 
 interface Target {
   readonly inputs: readonly string[]
@@ -37,9 +36,9 @@ const readIfThere = (file: string): string => (existsSync(file) ? readFileSync(f
 function stampOf(inputs: readonly string[]): string {
   // By content, since each `npm ci` writes this list of the installed packages again.
   const hash = createHash('sha256').update(readIfThere('node_modules/.package-lock.json'))
-  for (const file of globSync(inputs, { ignore: ['**/*.test.ts', '**/node_modules'] }).sort()) {
-    const { size, mtimeMs } = statSync(file)
-    hash.update(`${file} ${size} ${mtimeMs}\n`)
+  for (const file of globSync(inputs, { exclude: ['**/*.test.ts', '**/node_modules'] }).sort()) {
+    const stats = statSync(file)
+    if (stats.isFile()) hash.update(`${file} ${stats.size} ${stats.mtimeMs}\n`)
   }
   return hash.digest('hex')
 }

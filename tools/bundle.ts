@@ -4,14 +4,13 @@
  * class, for the command, its workers and the user's models. Why: docs/decisions/0006-bundle.md.
  * @module
  */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { builtinModules } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { transform } from 'esbuild'
 import { build, type ChunkingContext, type ModuleInfo, type OutputChunk } from 'rolldown'
 import { esmExternalRequirePlugin } from 'rolldown/plugins'
-import { globSync } from 'tinyglobby'
 import { buildRoot, distRoot, packageRoot } from '../models/framework/package-root.ts'
 
 interface Manifest {

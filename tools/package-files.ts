@@ -4,10 +4,9 @@
  * first.
  * @module
  */
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, relative } from 'node:path'
-import { globSync } from 'tinyglobby'
 import { buildRoot, distRoot, packageRoot } from '../models/framework/package-root.ts'
 
 interface Manifest {

@@ -3,7 +3,7 @@ import { largest } from '../../models/framework/values/extremes.ts'
 import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { withPossibleIntervals } from './limits.ts'
-import { toDigits } from '../../models/framework/values/numbers.ts'
+import { percentText } from '../../models/framework/values/numbers.ts'
 
 type Chart = readonly [chart: ChartSpec, data: ChartData]
 
@@ -55,7 +55,7 @@ function inNines(chart: ChartSpec, data: ChartData): Chart {
   const top = typeof to === 'number' ? nines(to) : Math.max(1, Math.ceil(highest - 1e-9))
   const { yTicks = Array.from({ length: Math.floor(top + 1e-9) + 1 }, (_, i) => 1 - Number(`1e-${i}`)) } = chart
   const texts = Array.isArray(yTicks)
-    ? yTicks.map((tick: number) => [tick, `${toDigits(100 * tick, 12)}%`] as const)
+    ? yTicks.map((tick: number) => [tick, percentText(tick)] as const)
     : Object.entries(yTicks)
   const annotations = chart.annotations?.map(({ y, ...others }) => ({
     ...others,

@@ -2,6 +2,7 @@ import { holm } from '../statistics/holm.ts'
 import { studentQuantile, studentTail } from '../statistics/student-t.ts'
 import type { SummaryRow } from '../summary.ts'
 import { falseAlarms } from './compare-metric.ts'
+import { areSameFlags } from '../flags.ts'
 
 /** An estimate that differs between two summaries of a study. */
 export interface ChangedEstimate {
@@ -55,7 +56,7 @@ const keyOf = ({ point, metric, method }: SummaryRow): string => `${point} ${met
 const numbers = ['estimate', 'low', 'high', 'replications'] as const
 
 function isSame(a: SummaryRow, b: SummaryRow): boolean {
-  return numbers.every((name) => Object.is(a[name], b[name])) && a.flags.join() === b.flags.join()
+  return numbers.every((name) => Object.is(a[name], b[name])) && areSameFlags(a.flags, b.flags)
 }
 
 /** Welch's t-test of two estimates. `changed` is a placeholder until Holm's adjustment is known. */

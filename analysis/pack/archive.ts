@@ -1,6 +1,7 @@
+// Zip archives come from fflate, because those of `node:zlib` are experimental and print a warning.
 import { readFileSync } from 'node:fs'
-import { gzipSync, unzipSync, type Zippable, zipSync } from 'fflate'
-import { AnalysisError, fileError } from '../errors.ts'
+import { unzipSync, type Zippable, zipSync } from 'fflate'
+import { AnalysisError, fileError, messageOf } from '../errors.ts'
 
 /** Files by path, with forward slashes. */
 export type Files = ReadonlyMap<string, Uint8Array>
@@ -27,13 +28,8 @@ export function unzipFiles(bytes: Uint8Array, name: string): Map<string, Uint8Ar
   try {
     entries = unzipSync(bytes)
   } catch (cause) {
-    const said = cause instanceof Error ? cause.message : String(cause)
-    throw new AnalysisError(
-      `${name} is not a valid zip archive (${said}). Was it truncated or changed? Fetch it again.`,
-      {
-        cause,
-      },
-    )
+    const problem = `${name} is not a valid zip archive (${messageOf(cause)}).`
+    throw new AnalysisError(`${problem} Was it truncated or changed? Fetch it again.`, { cause })
   }
   const files = new Map(Object.entries(entries).filter(([path]) => !path.endsWith('/')))
   refuseLeaving(files.keys(), name)
@@ -66,13 +62,13 @@ export function bytesOf(path: string): Uint8Array {
  * @param files Relative paths; programs among them are those that `isProgram` names
  */
 export async function tarGzip(files: Files, isProgram: (path: string) => boolean): Promise<Uint8Array> {
-  const { packTar } = await import('modern-tar')
+  const [{ packTar }, { gzipSync }] = await Promise.all([import('modern-tar'), import('node:zlib')])
   const entries = sorted(files).map(([name, body]) => ({
     header: { name, size: body.length, mode: isProgram(name) ? 0o755 : 0o644, mtime: new Date(0) },
     body,
   }))
   // The default level takes twice as long, and saves a twentieth.
-  return gzipSync(await packTar(entries), { level: 2, mtime: new Date(1980, 0, 1) })
+  return gzipSync(await packTar(entries), { level: 2 })
 }
 
 const sorted = (files: Files): [string, Uint8Array][] => [...files].sort(([a], [b]) => (a < b ? -1 : 1))

@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { writeWholeFile } from '../atomic-file.ts'
 import { chunksOf } from '../own-files.ts'
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { AnalysisError } from '../errors.ts'
+import { AnalysisError, messageOf } from '../errors.ts'
 import type { Results } from '../manifest.ts'
 import type { PlainValue } from '../record.ts'
 import { scratchFolder } from '../scratch-folder.ts'
@@ -121,10 +121,6 @@ function csvProblem(cause: unknown, file: string): AnalysisError {
       cause,
     },
   )
-}
-
-function messageOf(cause: unknown): string {
-  return cause instanceof Error ? cause.message : String(cause)
 }
 
 /** DuckDB's values as those of a CSV cell: integers as numbers where they are exact, lists and dates as text. */

@@ -2,6 +2,7 @@ import { meanInterval, type MeanInterval } from './mean-interval.ts'
 import { moments } from './moments.ts'
 import { requireConfidence } from './require.ts'
 import { studentQuantile } from './student-t.ts'
+import { Cholesky, dot } from './matrix.ts'
 
 /** A mean over pairs of runs of which one mirrors the random numbers of the other. */
 export interface AntitheticMean extends MeanInterval {
@@ -69,10 +70,12 @@ export function controlledMean(
     const { mean } = moments(control.values)
     return control.values.map((value) => value - mean)
   })
-  const products = deviations.map((one) => deviations.map((other) => dot(one, other)))
+  const products = new Cholesky(controls.length, (i, j) => dot(deviations[i]!, deviations[j]!))
+  if (products.isSingular)
+    throw new RangeError('The controls are collinear, or one of them is constant; leave one out.')
   const centred = values.map((value) => value - y.mean)
-  const withValues = deviations.map((one) => dot(one, centred))
-  const weights = solve(products, withValues)
+  const withValues = deviations.map((deviation) => dot(deviation, centred))
+  const weights = products.solve(withValues)
   const misses = controls.map((control) => moments(control.values).mean - control.expected)
   const mean = y.mean - dot(weights, misses)
   const residuals = values.map(
@@ -80,35 +83,7 @@ export function controlledMean(
   )
   const scatter = dot(residuals, residuals) / degrees
   // The intercept is known less well the farther the controls' means lie from their expectations.
-  const variance = scatter * (1 / count + dot(misses, solve(products, misses)))
+  const variance = scatter * (1 / count + dot(misses, products.solve(misses)))
   const halfWidth = studentQuantile((1 + confidence) / 2, degrees) * Math.sqrt(variance)
   return { count, mean, halfWidth, weights, varianceReduction: y.variance / count / variance }
-}
-
-function dot(a: readonly number[], b: readonly number[]): number {
-  return a.reduce((sum, value, i) => sum + value * b[i]!, 0)
-}
-
-/** Solution of a positive definite system by Cholesky's factors. */
-function solve(matrix: readonly (readonly number[])[], right: readonly number[]): number[] {
-  const size = right.length
-  const lower: number[][] = []
-  for (let i = 0; i < size; i++) {
-    const row: number[] = []
-    for (let j = 0; j < i; j++) row.push((matrix[i]![j]! - dot(row, lower[j]!.slice(0, j))) / lower[j]![j]!)
-    const rest = matrix[i]![i]! - dot(row, row)
-    if (!(rest > 1e-12 * matrix[i]![i]!)) {
-      throw new RangeError('The controls are collinear, or one of them is constant; leave one out.')
-    }
-    lower.push([...row, Math.sqrt(rest)])
-  }
-  const half: number[] = []
-  for (let i = 0; i < size; i++) half.push((right[i]! - dot(half, lower[i]!.slice(0, i))) / lower[i]![i]!)
-  const solution: number[] = Array.from({ length: size }, () => 0)
-  for (let i = size - 1; i >= 0; i--) {
-    let sum = half[i]!
-    for (let j = i + 1; j < size; j++) sum -= lower[j]![i]! * solution[j]!
-    solution[i] = sum / lower[i]![i]!
-  }
-  return solution
 }

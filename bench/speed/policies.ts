@@ -1,5 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { median } from '../../analysis/statistics/sample-quantile.ts'
@@ -9,6 +8,7 @@ import { withPolicies } from '../../models/framework/model/with-policies.ts'
 import type { Model, PlainValue } from '../../models/framework/model/definition.ts'
 import { simulate } from '../../models/framework/model/simulate.ts'
 import { cpuClock } from '../usage.ts'
+import { scratchFolder } from '../../analysis/scratch-folder.ts'
 
 /**
  * `npm run bench -- policies [ROUNDS]`: for each decision, the user CPU time of a run under a user's policy file over
@@ -105,9 +105,5 @@ async function measure(one: Case, folder: string): Promise<boolean> {
   return verdict === 'met'
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'meanwhile-bench-'))
-try {
-  for (const one of cases) if (!(await measure(one, folder))) process.exitCode = 1
-} finally {
-  rmSync(folder, { recursive: true })
-}
+using scratch = scratchFolder('bench')
+for (const one of cases) if (!(await measure(one, scratch.path))) process.exitCode = 1

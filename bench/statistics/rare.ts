@@ -42,7 +42,7 @@ function measure(model: Model, { rare, parameters, expected }: Claim & { readonl
   return [
     `\`${model.name}\`, \`${rare.level}\` to ${rare.to}`,
     truth.toExponential(2),
-    `${((100 * (seeds.length - below - above)) / seeds.length).toFixed(1)} %`,
+    fixedPercent((seeds.length - below - above) / seeds.length),
     `${below}, ${above}`,
     `${mean.toFixed(3)} ± ${(1.96 * Math.sqrt(variance / seeds.length)).toFixed(3)}`,
     fixedPercent(Math.sqrt(variance), 0),

@@ -6,7 +6,7 @@
  * reports the type errors in a user's files.
  * @module
  */
-import pc from 'picocolors'
+import { styleText } from 'node:util'
 
 export const exitCodes = {
   ok: 0,
@@ -23,8 +23,7 @@ export const exitCodes = {
 } as const
 
 /** Colours for standard error, which may be a terminal when standard output is not. */
-// Compared with true: createColors(undefined) would decide by itself, and colour the logs of CI.
-const colours = pc.createColors(process.stderr.isTTY === true && pc.isColorSupported)
+const coloured = (colour: 'yellow' | 'red', text: string): string => styleText(colour, text, { stream: process.stderr })
 
 /** Replaces control characters, which a terminal would obey, with their escapes in JSON. Tabs and line ends stay. */
 export function printable(text: string): string {
@@ -48,7 +47,7 @@ export function note(text: string): void {
 
 /** Writes a remark that should not be overlooked. */
 export function warn(text: string): void {
-  process.stderr.write(`${colours.yellow('warning:')} ${printable(text)}\n`)
+  process.stderr.write(`${coloured('yellow', 'warning:')} ${printable(text)}\n`)
 }
 
 /** Reports that the user stopped a command, and sets the exit code. */
@@ -66,7 +65,7 @@ export function reportError(error: unknown): void {
   const { line, others = [] } = Object(error) as Located & { others?: readonly Located[] }
   const all = [{ message, line }, ...others].sort((a, b) => (a.line ?? 0) - (b.line ?? 0))
   for (const one of all.slice(0, mostErrors))
-    process.stderr.write(`${colours.red('error:')} ${printable(one.message)}\n`)
+    process.stderr.write(`${coloured('red', 'error:')} ${printable(one.message)}\n`)
   if (all.length > mostErrors) note(`... and ${all.length - mostErrors} more errors.`)
   if (process.env['MEANWHILE_DEBUG'] === '1' && error instanceof Error) note(error.stack ?? '')
 }

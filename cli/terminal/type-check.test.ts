@@ -163,11 +163,9 @@ describe('a tsconfig.json', () => {
   })
 })
 
-it('starts no compiler without TypeScript, with one that is too old, or for a bundled model', async () => {
+it('starts no compiler without TypeScript, or for a bundled model', async () => {
   write('a.ts', "export const size: number = ''")
   expect(await errorsIn('a.ts')).toEqual([])
-  install('', '5.3.3')
-  expect([await errorsIn('a.ts'), starts()]).toEqual([[], 0])
   install()
   await runHere('lint', write('study.yaml', 'model: queueing/mmc\ntitle: t\n'))
   expect(starts()).toBe(0)

@@ -1,14 +1,13 @@
 /** Finds the `meanwhile` commands that messages and help propose. */
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Command } from 'commander'
-import { globSync } from 'tinyglobby'
 import { packageRoot } from '../../models/framework/package-root.ts'
 import { makeProgram } from '../program.ts'
 
 // init.ts and skeleton.ts have no messages: they write the files of a new project.
-const ignore = ['**/*.test.ts', '**/testing/**', 'cli/commands/models/{init,skeleton}.ts']
-const sources = globSync('{analysis,cli,experiments,extensions,models}/**/*.{ts,tsx}', { cwd: packageRoot, ignore })
+const exclude = ['**/*.test.ts', '**/testing/**', 'cli/commands/models/{init,skeleton}.ts']
+const sources = globSync('{analysis,cli,experiments,extensions,models}/**/*.{ts,tsx}', { cwd: packageRoot, exclude })
   .sort()
   .map((file) => ({ file, text: readFileSync(join(packageRoot, file), 'utf8') }))
   .filter(({ text }) => text.includes('meanwhile'))

@@ -35,10 +35,6 @@ describe('equal seeds give equal bits', () => {
     expect(askNode(process.execPath, script, question)).toEqual([here, here])
   })
 
-  it.skipIf(otherRuntimes.length > 0)('on another runtime (skipped: set MEANWHILE_NODE to the path of one)', (test) => {
-    test.skip('MEANWHILE_NODE is not set')
-  })
-
   it.each(otherRuntimes)('on the runtime at %s, with either event list', (node) => {
     expect(askNode(node, script, question)).toEqual([here, here])
   })

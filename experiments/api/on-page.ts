@@ -20,6 +20,7 @@ import {
 import type { Results } from './results.ts'
 import type { Executor } from '../run/executor/executor.ts'
 import { refuseIdle } from '../study/factors/stated-values.ts'
+import { messageOf } from '../../analysis/errors.ts'
 
 export { simulate } from '../../models/framework/index.ts'
 export { Chart, Results, Table } from './results.ts'
@@ -49,7 +50,7 @@ function executorOf({ model }: { readonly model: Model }): Executor {
     try {
       return runSpec(model, spec)
     } catch (error) {
-      return failedRun(spec, error instanceof Error ? error.message : String(error))
+      return failedRun(spec, messageOf(error))
     }
   })
 }

@@ -7,6 +7,7 @@ import { pilot } from './splitting/pilot.ts'
 import { type Repetition, splittingDefaults } from './splitting/question.ts'
 import { repetition } from './splitting/repetition.ts'
 import { type ClaimResult, finalRule, findingOf } from '../../experiments/checks/validate/judge-claim.ts'
+import { messageOf } from '../../analysis/errors.ts'
 
 /** Relative half-width up to which the interval of a rare event counts as narrow when its claim does not say. */
 const defaultPrecision = 0.25
@@ -44,7 +45,7 @@ export async function judgeRareClaim(
       return { ...about, ...finding, replications: found.length }
     }
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = messageOf(error)
     return { ...about, mean: null, halfWidth: null, replications: found.length, verdict: 'undecided', error: reason }
   }
 }

@@ -8,6 +8,7 @@ import type { Model } from '../../models/framework/model/definition.ts'
 import { disagrees, firstGlimpse } from './claim-looks.ts'
 import { collectedTests } from './collected-tests.ts'
 import type { Answer, Question, Unchanged } from './trial.ts'
+import { messageOf } from '../../analysis/errors.ts'
 
 interface Loaded {
   readonly model: Model
@@ -79,7 +80,7 @@ async function measure(text: string): Promise<Answer> {
     }
     return { unchanged: { load: start.cost, tests, claims } }
   } catch (error) {
-    return { problem: error instanceof Error ? error.message : String(error) }
+    return { problem: messageOf(error) }
   }
 }
 

@@ -5,9 +5,8 @@
  * files and runs its shell commands in order. Each returns a description of what is wrong, and asserts nothing.
  * @module
  */
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { globSync } from 'tinyglobby'
 import { sampled } from '../../.ci/sample.ts'
 import { packageRoot } from '../../models/framework/package-root.ts'
 
@@ -48,7 +47,7 @@ export function allPages(): string[] {
     '{engine,bench,examples}/**/README.md',
   ]
   // The API reference is generated, and its code is declarations.
-  return globSync(patterns, { cwd: packageRoot, ignore: ['docs/api', '**/node_modules'] }).toSorted()
+  return globSync(patterns, { cwd: packageRoot, exclude: ['docs/api', '**/node_modules'] }).toSorted()
 }
 
 export function readPage(page: string): string {

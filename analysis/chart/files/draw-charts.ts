@@ -114,7 +114,7 @@ export function chartsIn(
 /** Writes the files of some charts and figures below `out`. */
 export async function writeCharts(
   owner: ChartOwner,
-  charts: readonly Declared[],
+  charts: readonly ChartOrFigure[],
   options: DrawOptions & { readonly out: string },
 ): Promise<DrawnChart[]> {
   const { out, signal } = options
@@ -153,19 +153,22 @@ export async function writeCharts(
 const pause = (signal: AbortSignal | undefined): Promise<void> => setImmediate(undefined, { signal })
 
 /** A chart, or a figure of several. */
-type Declared = ChartSpec | FigureSpec
+type ChartOrFigure = ChartSpec | FigureSpec
 
-function chosenCharts({ name, charts, figures = [] }: StudyDescription, { ids, measured }: DrawOptions): Declared[] {
-  const all = [...charts, ...figures]
-  const declared = all.map(({ id }) => id)
-  const unknown = ids?.find((id) => !declared.includes(id))
+function chosenCharts(
+  { name, charts, figures = [] }: StudyDescription,
+  { ids, measured }: DrawOptions,
+): ChartOrFigure[] {
+  const declaredCharts = [...charts, ...figures]
+  const declaredIds = declaredCharts.map(({ id }) => id)
+  const unknown = ids?.find((id) => !declaredIds.includes(id))
   if (unknown !== undefined) {
-    throw new AnalysisError(`Study ${name} has no chart "${unknown}". It has: ${declared.join(', ') || 'none'}.`)
+    throw new AnalysisError(`Study ${name} has no chart "${unknown}". It has: ${declaredIds.join(', ') || 'none'}.`)
   }
-  const isUnfit = (one: Declared): one is ChartSpec =>
-    measured !== undefined && 'kind' in one && ['table', 'map'].includes(one.kind)
-  if (ids === undefined) return all.filter((one) => !isUnfit(one))
-  const chosen = all.filter(({ id }) => ids.includes(id))
+  const isUnfit = (chart: ChartOrFigure): chart is ChartSpec =>
+    measured !== undefined && 'kind' in chart && ['table', 'map'].includes(chart.kind)
+  if (ids === undefined) return declaredCharts.filter((chart) => !isUnfit(chart))
+  const chosen = declaredCharts.filter(({ id }) => ids.includes(id))
   const unfit = chosen.find(isUnfit)
   if (unfit !== undefined)
     throw new AnalysisError(`Chart "${unfit.id}" is a ${unfit.kind}, which shows no measurements.`)
@@ -173,7 +176,10 @@ function chosenCharts({ name, charts, figures = [] }: StudyDescription, { ids, m
 }
 
 /** A chart in the theme and size that is asked for, and the folder for it. */
-function asWanted(chart: Declared, { theme, size, measured }: DrawOptions): { chart: Declared; folder: string } {
+function restyled(
+  chart: ChartOrFigure,
+  { theme, size, measured }: DrawOptions,
+): { chart: ChartOrFigure; folder: string } {
   if ('kind' in chart && chart.kind === 'table') {
     const isAsDeclared = size === undefined || size === chart.size
     return isAsDeclared ? { chart, folder: 'charts' } : { chart: { ...chart, size }, folder: `charts/${size}` }
@@ -182,11 +188,11 @@ function asWanted(chart: Declared, { theme, size, measured }: DrawOptions): { ch
   const isOfSize = size === (chart.size ?? 'acm-column') && (chart.width ?? chart.fontSize) === undefined
   const otherSize = size === undefined || isOfSize ? {} : { size }
   // A slide also has a height and a font of its own.
-  const ofSlide = size === 'slide' && { height: undefined, font: undefined }
-  const bySize = 'size' in otherSize && { width: undefined, fontSize: undefined, ...ofSlide }
+  const slideLook = size === 'slide' && { height: undefined, font: undefined }
+  const sizeLook = 'size' in otherSize && { width: undefined, fontSize: undefined, ...slideLook }
   const name = [...(measured ? ['measured'] : []), ...Object.values(otherTheme), ...Object.values(otherSize)].join('-')
   return {
-    chart: { ...chart, ...otherTheme, ...otherSize, ...bySize },
+    chart: { ...chart, ...otherTheme, ...otherSize, ...sizeLook },
     folder: name === '' ? 'charts' : `charts/${name}`,
   }
 }
@@ -216,10 +222,10 @@ export function chartSources(resultsDir: string, study: StudyDescription, readQu
   }
 }
 
-/** What makes each file that a chart has. */
+/** For each format of a chart, the function that makes the file's content. */
 type Contents = Partial<Record<ChartFormat, () => string | Promise<Uint8Array>>> & Pick<Drawing, 'caption' | 'warnings'>
 
-async function contentsOf(owner: ChartOwner, chart: Declared): Promise<Contents> {
+async function contentsOf(owner: ChartOwner, chart: ChartOrFigure): Promise<Contents> {
   const pictures = ({ title, caption, svg, warnings }: Omit<Drawing, 'data'>): Contents => {
     const { width, zoom = 1 } = lookOf(chart)
     return {
@@ -248,27 +254,27 @@ async function contentsOf(owner: ChartOwner, chart: Declared): Promise<Contents>
 }
 
 /** All that `contentsOf` draws a chart from. Reading it takes a fraction of the time of drawing it. */
-function inputsOf(owner: ChartOwner, declared: Declared): unknown {
+function inputsOf(owner: ChartOwner, declared: ChartOrFigure): unknown {
   const parts =
     'kind' in declared ? [{ ...owner.chartOf(declared.id), chart: declared }] : declared.charts.map(owner.chartOf)
-  const read = parts.map(({ study, chart, summary, sources }) => {
+  const chartData = parts.map(({ study, chart, summary, sources }) => {
     const { charts: _charts, figures: _figures, ...described } = study
     const reader = chart.kind === 'table' ? drawTable : chart.kind === 'map' ? drawMap : readChart
     return [described, chart, reader(study, chart, summary, sources)]
   })
-  return [owner.name, owner.title, declared, read]
+  return [owner.name, owner.title, declared, chartData]
 }
 
 type Remembered = Pick<DrawnChart, 'files' | 'text' | 'warnings'>
 
 async function writeChart(
   owner: ChartOwner,
-  declared: Declared,
+  declared: ChartOrFigure,
   options: DrawOptions & { readonly out: string },
   write: (name: string, content: string | Uint8Array) => boolean,
 ): Promise<DrawnChart> {
   const { out, build, onlySvg, signal } = options
-  const { chart, folder } = asWanted(declared, options)
+  const { chart, folder } = restyled(declared, options)
   const names = chartFiles(chart.id, folder)
   const isWanted = (format: ChartFormat): boolean =>
     !onlySvg || format === 'svg' || existsSync(join(out, names[format]))
@@ -277,9 +283,10 @@ async function writeChart(
     build === undefined
       ? undefined
       : new CacheRecord<Remembered>('charts', out, names.caption, [build, formats, inputsOf(owner, chart)])
-  const last = record?.recall()
+  const remembered = record?.recall()
   // A sweep warns of the files of an earlier summary until they are written again.
-  if (last !== undefined && outdatedFiles(out, last.files).length === 0) return { ...names, ...last, isUnchanged: true }
+  if (remembered !== undefined && outdatedFiles(out, remembered.files).length === 0)
+    return { ...names, ...remembered, isUnchanged: true }
   const { caption, warnings, ...contents } = await contentsOf(owner, chart)
   const files: string[] = []
   const written: boolean[] = []

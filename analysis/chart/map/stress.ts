@@ -5,6 +5,7 @@
  */
 import { largest, smallest } from '../../../models/framework/values/extremes.ts'
 import type { Point } from './graph.ts'
+import { dot } from '../../statistics/matrix.ts'
 
 const pivots = 50
 /** Pairs of sites that all rounds of improvement visit together, which takes about a second. */
@@ -24,8 +25,6 @@ export function byDistances(count: number, distancesFrom: (site: number) => read
   if (sources === count) for (let round = 0; round < rounds; round++) improve(points, rows)
   return points
 }
-
-const dot = (a: readonly number[], b: readonly number[]): number => a.reduce((sum, x, i) => sum + x * b[i]!, 0)
 
 function centred(values: readonly number[]): number[] {
   const mean = values.reduce((sum, value) => sum + value) / values.length

@@ -13,6 +13,7 @@ import { ink, seriesStyle } from '../theme.ts'
 import { cornersOf, crossRadius } from './labels.ts'
 import { barShapes, layoutSequence } from './layout.ts'
 import type { Label, LegendEntry, PlacedArrow, PlacedBar, Point, Sequence, SequenceLayout } from './types.ts'
+import { escaped as escapedForSvg, round } from '../svg.ts'
 
 export { layoutSequence } from './layout.ts'
 export { yOfTime } from './time-axis.ts'
@@ -151,12 +152,4 @@ const polygon = (points: readonly Point[], color: string): string => `<path d="$
 const line = (points: readonly Point[], color: string, width: number, more = ''): string =>
   `<path d="${path(points)}" fill="none" stroke="${color}" stroke-width="${width}"${more}/>`
 
-const round = (x: number): number => Math.round(x * 100) / 100 + 0
-
-const escaped = (content: string): string =>
-  content
-    .replaceAll(/\p{C}/gu, ' ')
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll('"', '&quot;')
+const escaped = (content: string): string => escapedForSvg(content.replaceAll(/\p{C}/gu, ' ')).replaceAll('"', '&quot;')

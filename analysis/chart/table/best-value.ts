@@ -1,4 +1,4 @@
-import type { FlagName } from '../../flag-table.ts'
+import { type FlagName, flagsWith } from '../../flag-table.ts'
 import { hasFlag, isTooLow, mayBeBiased, numberIn, withoutFlags } from '../../flags.ts'
 import type { Best } from '../../metric-kind.ts'
 import { boundOfRareShare } from '../../state.ts'
@@ -23,8 +23,9 @@ const boundOf = (row: SummaryRow): number | undefined =>
 
 /** Whether the test allows for all flags of a row: they concern only the width of its interval, or its bound. */
 function isTestable(row: ChartRow): boolean {
-  const ofBound: FlagName[] = boundOf(row.ratio?.of ?? row) === undefined ? [] : ['AT-LEAST', 'AT-MOST', 'FEW-EVENTS']
-  return withoutFlags(row.flags, 'WIDE', 'GAIN', 'TARGET-MISSED', ...ofBound).length === 0
+  const boundFlags: FlagName[] =
+    boundOf(row.ratio?.of ?? row) === undefined ? [] : ['AT-LEAST', 'AT-MOST', 'FEW-EVENTS']
+  return withoutFlags(row.flags, ...flagsWith('isTestable'), ...boundFlags).length === 0
 }
 
 /**

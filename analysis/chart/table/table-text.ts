@@ -4,6 +4,7 @@ import { latexWarnings } from '../latex.ts'
 import { asDeclared } from '../wording.ts'
 import { latexTable } from './latex-table.ts'
 import { readTable, type TableCell, type TableData } from './read-table.ts'
+import { flagSeparator } from '../../csv/summary-text.ts'
 
 /** A table in all its formats. */
 export interface TableTexts {
@@ -48,7 +49,9 @@ function csvTable({ xLabels, metrics, series, cells }: TableData): string {
   const rows = cells.flatMap((line, i) =>
     line.flatMap(({ row, isBest }, j) => {
       const place = [metrics[Math.floor(j / series.length)]!, series[j % series.length]!, xLabels[i]!]
-      return row === undefined ? [] : [[...place, row.estimate, row.low, row.high, isBest, row.flags.join(';')]]
+      return row === undefined
+        ? []
+        : [[...place, row.estimate, row.low, row.high, isBest, row.flags.join(flagSeparator)]]
     }),
   )
   return csvText(['y_title', 'series', 'x', 'y', 'low', 'high', 'best', 'flags'], rows)

@@ -8,6 +8,7 @@ import { system } from '../../../models/parts/index.ts'
 import rpc from '../../../models/rpc/retries/model.ts'
 import servers from '../../../models/servers/organisation/model.ts'
 import { getOrInsert } from '../../../models/framework/values/maps.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
 
 type Keys = Readonly<Record<string, PlainValue>>
 
@@ -72,8 +73,6 @@ type Result = ReturnType<typeof simulate>
 
 const isTooCoarse = ({ remarks = [] }: Result): boolean =>
   remarks.some(({ kind, subject }) => kind === 'law' && subject === 'network.level')
-
-const meanOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length
 
 /** Which links have a bandwidth: none, one access link, both, or the link between two sites. */
 function randomPath(random: RandomStream, { clients }: Subject, bandwidth: number): Keys {
@@ -144,11 +143,11 @@ function randomStudy(random: RandomStream) {
       runsAt(at, replications).map((run) => Number(run.responses[subject.latency])),
     )
     const differences = coarse!.map((latency, i) => latency - fine![i]!)
-    const mean = meanOf(differences)
-    const error = Math.sqrt(meanOf(differences.map((one) => (one - mean) * (one - mean))) / (replications - 1))
+    const mean = average(differences)
+    const error = Math.sqrt(average(differences.map((one) => (one - mean) * (one - mean))) / (replications - 1))
     // In a short run with a long fault, no request may end at either level.
-    if (mean === 0 || isWithin(Math.abs(mean) / meanOf(fine!), error / meanOf(fine!))) return undefined
-    return `${name} takes ${meanOf(coarse!)} s at ${level}, and ${meanOf(fine!)} s at packets: ${JSON.stringify(given)}`
+    if (mean === 0 || isWithin(Math.abs(mean) / average(fine!), error / average(fine!))) return undefined
+    return `${name} takes ${average(coarse!)} s at ${level}, and ${average(fine!)} s at packets: ${JSON.stringify(given)}`
   }
   // Four replications give a poor standard error, so a breach must be confirmed by twenty.
   const breachAt = (level: string, isWithin: Tolerance): string | undefined =>

@@ -10,7 +10,7 @@ import {
 } from '../../../models/parts/llm-server/measured.ts'
 import type { Fitted } from '../../../models/parts/llm-server/presets.ts'
 import { math } from '../../../engine/index.ts'
-import { Cholesky, dot, type Vector } from '../../../extensions/import/calibrate/matrix.ts'
+import { Cholesky, dot, type Vector } from '../../../analysis/statistics/matrix.ts'
 import { type DataSheet, derive, ruleOfThumb } from '../../../models/parts/llm-server/data-sheet.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
 

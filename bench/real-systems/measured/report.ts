@@ -16,7 +16,7 @@ const whole = (share: number): string => fixedPercent(share, 0)
 /** The error of a prediction, in bold if it misses its bar. */
 function error(metric: string, predicted: number, measured: number): string {
   const relative = predicted / measured - 1
-  const text = `${relative < 0 ? '−' : '+'}${Math.abs(100 * relative).toFixed(1)} %`
+  const text = `${relative < 0 ? '−' : '+'}${fixedPercent(Math.abs(relative))}`
   return Math.abs(relative) > (bars[metric] ?? Infinity) ? `**${text}**` : text
 }
 

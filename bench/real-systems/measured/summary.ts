@@ -2,6 +2,7 @@ import { sampleQuantile } from '../../../analysis/statistics/sample-quantile.ts'
 import { RandomStream } from '../../../engine/index.ts'
 import type { Timed } from './load-generator.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
 
 /** A value with its 95 % confidence interval. */
 export type Estimate = readonly [value: number, low: number, high: number]
@@ -54,16 +55,16 @@ export function summarise(all: readonly Timed[], duration: number): Summary {
     failed: due.length - values.length,
     throughput: rounded(ends.filter((end) => end >= 0 && end < duration).length / duration),
     latency: Object.fromEntries(estimates),
-    lag: rounded(1000 * mean(due.map(({ lag }) => lag))),
+    lag: rounded(1000 * average(due.map(({ lag }) => lag))),
   }
 }
-
-const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length
 
 /** In the order of `latencies`. */
 function statistics(values: readonly number[]): number[] {
   const sorted = Float64Array.from(values).sort()
-  return latencies.map((name) => (name === 'mean' ? mean(values) : sampleQuantile(sorted, Number(name.slice(1)) / 100)))
+  return latencies.map((name) =>
+    name === 'mean' ? average(values) : sampleQuantile(sorted, Number(name.slice(1)) / 100),
+  )
 }
 
 /** A table of loads, as `calibrate` and charts read it. */

@@ -5,6 +5,7 @@ import { markdownTable } from '../../../models/framework/catalogue/readme.ts'
 import type { Measured } from '../../../models/framework/real-programs/measured.ts'
 import { type ProgramName, realPrograms, type RealSetting } from '../../../models/framework/real-programs/settings.ts'
 import type { Comparison } from './compare.ts'
+import { fixedPercent } from '../../../models/framework/values/numbers.ts'
 
 const signed = ({ error, metric }: Comparison): string =>
   `${error < 0 ? '−' : '+'}${Math.abs(100 * error).toFixed(1)} ${metric === 'extraTime' ? 'points' : '%'}`
@@ -27,7 +28,7 @@ export function summaryTable(all: readonly Comparison[], measured: Readonly<Reco
     const median = sorted[sorted.length >> 1]!
     const worst = sorted.at(-1)!
     const met = `${heldOut.filter(({ isMet }) => isMet).length} of ${heldOut.length}`
-    const typical = `${Math.abs(100 * median.error).toFixed(1)} %`
+    const typical = fixedPercent(Math.abs(median.error))
     return [
       `\`${model}\`, \`like: ${like}\``,
       measured[program].version,

@@ -6,6 +6,7 @@ import { threadExecutor } from '../../../experiments/run/executor/threads.ts'
 import { sweep, type SweepResult } from '../../../experiments/run/sweep/sweep.ts'
 import { parseStudy } from '../../../experiments/study/files/load-study.ts'
 import type { Study } from '../../../experiments/study/study.ts'
+import { fixedPercent } from '../../../models/framework/values/numbers.ts'
 
 // Measures what a sweep of many short runs costs beside the runs themselves, and what resuming a finished one costs.
 // npm run bench -- sweep [design points, a multiple of 200]
@@ -55,7 +56,7 @@ async function measured(study: Study, out: string): Promise<void> {
   console.log(
     `${result.total} runs of ${(busy / result.total).toFixed(2)} ms on ${jobs} threads, load ${loadavg()[0]!.toFixed(1)}`,
   )
-  console.log(`runs: ${seconds(wall)}; threads busy ${((100 * busy) / (jobs * wall)).toFixed(1)} %`)
+  console.log(`runs: ${seconds(wall)}; threads busy ${fixedPercent(busy / (jobs * wall))}`)
   console.log(
     `whole sweep, tables included: ${seconds(all)}; journal ${megabytes(statSync(join(out, 'journal.ndjson')).size)}`,
   )

@@ -3,8 +3,7 @@
  * Where a formula gives the right answer, it checks that too.
  * @module
  */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { findCheapest, runSteps } from '../../../extensions/capacity/search/find-cheapest.ts'
 import { OpenDesigns } from '../../../extensions/capacity/search/open-designs.ts'
@@ -16,6 +15,7 @@ import { countOf, matching, runProgram } from '../../program.ts'
 import { Evidence, type Trial } from '../../../extensions/capacity/search/evidence.ts'
 import type { Steps } from '../../../extensions/capacity/search/sequential-test.ts'
 import { cases, type DesignCase } from './cases.ts'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 
 /** Every design of a space. */
 const designsOf = ({ counts }: Space): Design[] =>
@@ -142,24 +142,20 @@ function row(name: string, outcomes: readonly Outcome[]): string {
 }
 
 await runProgram(usage, { filter: '', seeds: '3', 'no-full': false, each: false }, async (options) => {
-  const folder = mkdtempSync(join(tmpdir(), 'meanwhile-designs-'))
-  const file = join(folder, 'case.yaml')
+  using scratch = scratchFolder('designs')
+  const file = join(scratch.path, 'case.yaml')
   console.log(
     '| case | designs | runs | full search | ratio | worst seed | ratio to cost order | same design | right by formula | true cost |',
   )
   console.log(`|${'---|'.repeat(10)}`)
-  try {
-    for (const one of matching(cases, options.filter)) {
-      writeFileSync(file, one.study)
-      const outcomes: Outcome[] = []
-      for (let seed = 1; seed <= countOf('seeds', options.seeds); seed++) {
-        outcomes.push(await measure(file, one, seed, !options['no-full']))
-        if (options.each) console.log(row(`seed ${seed}: ${outcomes.at(-1)!.answer}`, outcomes.slice(-1)))
-      }
-      console.log(row(one.name, outcomes))
-      if (outcomes.some(({ isRight }) => isRight === false)) process.exitCode = 1
+  for (const one of matching(cases, options.filter)) {
+    writeFileSync(file, one.study)
+    const outcomes: Outcome[] = []
+    for (let seed = 1; seed <= countOf('seeds', options.seeds); seed++) {
+      outcomes.push(await measure(file, one, seed, !options['no-full']))
+      if (options.each) console.log(row(`seed ${seed}: ${outcomes.at(-1)!.answer}`, outcomes.slice(-1)))
     }
-  } finally {
-    rmSync(folder, { recursive: true })
+    console.log(row(one.name, outcomes))
+    if (outcomes.some(({ isRight }) => isRight === false)) process.exitCode = 1
   }
 })

@@ -1,6 +1,5 @@
 /** What the commands say of a study, asked in this process. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { checkClaims } from '../../../analysis/claims/check-claims.ts'
 import { compareRuns } from '../../../analysis/compare/compare.ts'
@@ -19,6 +18,7 @@ import { loadStudy } from '../../../experiments/study/files/load-study.ts'
 import { singleRun } from '../../../experiments/study/files/named-model.ts'
 import { readClaim } from '../../../experiments/study/metrics/read-claim.ts'
 import type { SingleRunStudy } from '../../../experiments/study/run-settings/single-run.ts'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 
 export const executor = serialExecutor({})
 
@@ -38,14 +38,10 @@ export interface Answer {
 
 /** Reads a study from a temporary file. */
 export async function fromFile<T>(content: object, read: (file: string) => Promise<T>): Promise<T> {
-  const folder = mkdtempSync(join(tmpdir(), 'meanwhile-verdicts-'))
-  try {
-    const file = join(folder, 'case.yaml')
-    writeFileSync(file, JSON.stringify(content))
-    return await read(file)
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  using scratch = scratchFolder('verdicts')
+  const file = join(scratch.path, 'case.yaml')
+  writeFileSync(file, JSON.stringify(content))
+  return await read(file)
 }
 
 export const settingOf = (content: object): Promise<SingleRunStudy> =>

@@ -24,6 +24,7 @@ import { attended } from '../../terminal/attended.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { table } from '../../terminal/table.ts'
 import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
+import { messageOf } from '../../../analysis/errors.ts'
 
 export interface ReproduceCommandOptions extends ThreadOptions {
   sample: string
@@ -83,7 +84,7 @@ async function reproduceAll(
       // One that cannot be judged must not hide the verdicts on the others.
       if (folders.length === 1) throw error
       if (error instanceof NotSimulated) note(`Skipped: ${error.message}`)
-      else broken.push({ folder, problem: error instanceof Error ? error.message : String(error) })
+      else broken.push({ folder, problem: messageOf(error) })
     }
   }
   return { done, broken }

@@ -2,6 +2,7 @@ import type { Command } from '../../options/command.ts'
 import { mainModels } from '../../../experiments/study/main-metrics.ts'
 import { table, wrapped } from '../../terminal/table.ts'
 import { exitCodes, print } from '../../terminal/terminal.ts'
+import { messageOf } from '../../../analysis/errors.ts'
 
 export function addList(program: Command): void {
   program
@@ -83,6 +84,6 @@ async function titleOf(load: () => Promise<{ readonly title: string }>): Promise
   } catch (error) {
     // One broken model must not hide the others.
     process.exitCode = exitCodes.usage
-    return `cannot be loaded: ${error instanceof Error ? error.message : String(error)}`
+    return `cannot be loaded: ${messageOf(error)}`
   }
 }

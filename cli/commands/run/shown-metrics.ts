@@ -1,5 +1,5 @@
 /** Which metrics the table of `run` shows first, and which it leaves out unless they are asked for. */
-import { hasFlag, isCutOff } from '../../../analysis/flags.ts'
+import { areSameFlags, hasFlag, isCutOff } from '../../../analysis/flags.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { SingleRunStudy } from '../../../experiments/study/run-settings/single-run.ts'
 import { declaredName } from '../../../analysis/levels.ts'
@@ -46,6 +46,6 @@ export function isRedundant({ model, values }: SingleRunStudy, row: SummaryRow, 
   if (by !== undefined) return by !== 'class'
   const original = row.metric.replace(/\w+$/, (name) => refinements.get(name) ?? '')
   const isSame = ({ estimate, flags }: SummaryRow): boolean =>
-    Math.abs(estimate - row.estimate) <= 1e-9 * Math.abs(estimate) && String(flags) === String(row.flags)
+    Math.abs(estimate - row.estimate) <= 1e-9 * Math.abs(estimate) && areSameFlags(flags, row.flags)
   return all.some((other) => other.metric === original && isSame(other))
 }

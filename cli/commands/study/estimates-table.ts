@@ -37,7 +37,7 @@ import {
   rankedMetrics,
 } from './shown-estimates.ts'
 import { withCensoredBound } from '../../../analysis/unended.ts'
-import { toDigits } from '../../../models/framework/values/numbers.ts'
+import { percent, toDigits } from '../../../models/framework/values/numbers.ts'
 
 /** No more columns of estimates than these fit a screen. */
 const mostColumns = 8
@@ -275,7 +275,7 @@ function labelsIn(study: ResolvedStudy, { isList }: Part, style: Style): (name: 
     if (isList && typeof level === 'number' && level !== toDigits(level, 5))
       return formatValue(level, unitsFor(unit).length > 0 ? unit : '')
     if (typeof level === 'number' && entryOf(study.description.wording?.units, name)?.[0] === '%')
-      return `${toDigits(100 * level, 12)} %`
+      return percent(level, 12)
     return parameter === undefined ? formatLevel(level, unit) : levelCell(parameter, level)
   }
 }

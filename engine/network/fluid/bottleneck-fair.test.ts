@@ -33,11 +33,11 @@ const on = (...weights: number[]): Variable => ({ uses: weights.map((weight, c) 
 
 describe('bottleneck max fairness', () => {
   it.each<[string, Constraint[], Variable[], number[]]>([
-    ['D18 equal parts of the capacity, not equal rates', [[3]], [on(1), on(10)], [1.5, 0.15]],
-    ['D19 penalties', [[1]], [on(1), { ...on(1), penalty: 2 }], [2 / 3, 1 / 3]],
-    ['D20 a bound', [[1]], [{ ...on(2), bound: 0.1 }, on(1)], [0.1, 0.8]],
+    ['equal parts of the capacity, not equal rates', [[3]], [on(1), on(10)], [1.5, 0.15]],
+    ['penalties', [[1]], [on(1), { ...on(1), penalty: 2 }], [2 / 3, 1 / 3]],
+    ['a bound', [[1]], [{ ...on(2), bound: 0.1 }, on(1)], [0.1, 0.8]],
     [
-      'D20 bounds that do not bind',
+      'bounds that do not bind',
       [[1]],
       [
         { ...on(1), bound: 1 },
@@ -45,17 +45,17 @@ describe('bottleneck max fairness', () => {
       ],
       [0.5, 0.5],
     ],
-    ['D20 one idle', [[1]], [on(1), { ...on(1), penalty: 0 }], [1, 0]],
-    ['D20 capacity C/n, one', [[1, SHARED, (n) => 1 / n]], [on(1)], [1]],
-    ['D20 capacity C/n, two', [[1, SHARED, (n) => 1 / n]], [on(1), on(1)], [0.25, 0.25]],
-    ['D20 a fat pipe', [[3, EACH]], [on(1), on(1)], [3, 3]],
-    ['D21 opposite weights', [[1], [1]], [on(1, 10), on(10, 1)], [1 / 11, 1 / 11]],
-    ['D22 large numbers', [[1e6]], [on(1), on(1)], [5e5, 5e5]],
-    ['D23 cross-traffic', [[1], [1]], [on(1, 0.05), on(1, 0.05), on(0.05, 1)], [1 / 2.1, 1 / 2.1, 1 / 1.05]],
-    ['D24 parts 5 + 7 and 7 + 5', [[5]], [{ uses: [[0, 12, 7]] }, { uses: [[0, 12, 7]] }], [5 / 24, 5 / 24]],
-    ['D24 parts 10 + 5 and 10', [[5]], [{ uses: [[0, 15, 10]] }, { uses: [[0, 10]] }], [5 / 25, 5 / 25]],
+    ['one idle', [[1]], [on(1), { ...on(1), penalty: 0 }], [1, 0]],
+    ['capacity C/n, one', [[1, SHARED, (n) => 1 / n]], [on(1)], [1]],
+    ['capacity C/n, two', [[1, SHARED, (n) => 1 / n]], [on(1), on(1)], [0.25, 0.25]],
+    ['a fat pipe', [[3, EACH]], [on(1), on(1)], [3, 3]],
+    ['opposite weights', [[1], [1]], [on(1, 10), on(10, 1)], [1 / 11, 1 / 11]],
+    ['large numbers', [[1e6]], [on(1), on(1)], [5e5, 5e5]],
+    ['cross-traffic', [[1], [1]], [on(1, 0.05), on(1, 0.05), on(0.05, 1)], [1 / 2.1, 1 / 2.1, 1 / 1.05]],
+    ['parts 5 + 7 and 7 + 5', [[5]], [{ uses: [[0, 12, 7]] }, { uses: [[0, 12, 7]] }], [5 / 24, 5 / 24]],
+    ['parts 10 + 5 and 10', [[5]], [{ uses: [[0, 15, 10]] }, { uses: [[0, 10]] }], [5 / 25, 5 / 25]],
     [
-      'D25 bounds, one of which binds',
+      'bounds, one of which binds',
       [[10], [8]],
       [
         { ...on(5, 1), bound: 1.5 },
@@ -64,7 +64,7 @@ describe('bottleneck max fairness', () => {
       [1.4, 3],
     ],
     [
-      'D26 penalties and bounds',
+      'penalties and bounds',
       [[4e8]],
       [
         { ...on(1), penalty: 0.25, bound: 4e8 },
@@ -77,7 +77,7 @@ describe('bottleneck max fairness', () => {
     for (const [i, rate] of expected.entries()) expect(found[i]! - rate).toBeCloseTo(0, rate > 1e3 ? 4 : 12)
   })
 
-  it('finds one of several solutions where there are several (D20)', () => {
+  it('finds one of several solutions where there are several', () => {
     // The check in `solve` accepts any; SimGrid's test has 1/3, 4/9, 4/9, its comment 2/5.
     const found = solve([[1], [1], [1]], [on(1, 1, 1), on(1, 0.5, 0.75), on(0.5, 1, 0.75)])
     for (const rate of found) expect(rate).toBeCloseTo(2 / 5, 12)

@@ -11,7 +11,7 @@ function world(options: Partial<CpuOptions> = {}): { sim: Simulation; cpu: Cpu }
 }
 
 describe('a processor', () => {
-  it('gives each thread at most one core, and shares cores by threads (D32)', () => {
+  it('gives each thread at most one core, and shares cores by threads', () => {
     const { sim, cpu } = world({ cores: 4, speed: 1e8 })
     const ends: [string, number][] = []
     function* run(name: string, threads: number, perThread: number): ProcessBody {
@@ -67,7 +67,7 @@ describe('a processor', () => {
     expect(ends).toEqual([3, 3, 5, 8, 8, 10])
   })
 
-  it('loses capacity where many tasks run (D33)', () => {
+  it('loses capacity where many tasks run', () => {
     const { sim, cpu } = world({ speed: 1e6, degradation: (n) => (n > 1 ? 0.5 : 1) })
     const ends: number[] = []
     for (let i = 0; i < 10; i++) cpu.start(1e6, () => ends.push(sim.now))
@@ -76,7 +76,7 @@ describe('a processor', () => {
     for (const end of ends) expect(end).toBeCloseTo(20, 9)
   })
 
-  it('keeps what is left of a suspended task (D36)', () => {
+  it('keeps what is left of a suspended task', () => {
     const speed = 98.095e6
     const { sim, cpu } = world({ speed })
     const task = cpu.start(3 * speed, () => expect(sim.now).toBeCloseTo(23, 9))
@@ -92,7 +92,7 @@ describe('a processor', () => {
     expect(sim.now).toBeCloseTo(23, 9)
   })
 
-  it('drops a task that is waited for no longer (D37)', () => {
+  it('drops a task that is waited for no longer', () => {
     const { sim, cpu } = world({ cores: 2 })
     const firsts: number[] = []
     function* impatient(): ProcessBody {
@@ -162,7 +162,7 @@ describe('a virtual machine', () => {
     { cores: 2, virtual: 2, inside: 3, outside: 1, rates: [2 / 3, 4 / 9] },
     { cores: 2, virtual: 2, inside: 3, outside: 2, rates: [0.5, 1 / 3] },
     { cores: 8, virtual: 2, inside: 3, outside: 1, rates: [1, 2 / 3] },
-  ])('counts as its virtual cores or its tasks, whichever are fewer (D38): %o', (given) => {
+  ])('counts as its virtual cores or its tasks, whichever are fewer: %o', (given) => {
     const { cpu } = world({ cores: given.cores })
     const outside = Array.from({ length: given.outside }, () => cpu.start(1))
     if (given.virtual > 0) {

@@ -11,7 +11,7 @@ function world(): { sim: Simulation; disk: Disk } {
 }
 
 describe('a disk', () => {
-  it('shares its bandwidth by weight, which can change on the way (D34)', () => {
+  it('shares its bandwidth by weight, which can change on the way', () => {
     const { sim, disk } = world()
     const ends: [string, number][] = []
     const note = (name: string) => (): number => ends.push([name, sim.now])
@@ -34,7 +34,7 @@ describe('a disk', () => {
     ])
   })
 
-  it('reads and writes at different rates (D35)', () => {
+  it('reads and writes at different rates', () => {
     const { sim, disk } = world()
     const spans: number[][] = []
     function* actor(i: number): ProcessBody {

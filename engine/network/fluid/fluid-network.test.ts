@@ -50,9 +50,9 @@ const close = (found: number[], expected: number[], digits = 9): void => {
 
 describe('flows over links', () => {
   it.each<[string, FluidLinkOptions[], Flow[], number[]]>([
-    ['D1 one link', [link(100)], [100, 200, 300].map((bytes) => [[0], bytes]), [3, 5, 6]],
+    ['one link', [link(100)], [100, 200, 300].map((bytes) => [[0], bytes]), [3, 5, 6]],
     [
-      'D2 a late one',
+      'a late one',
       [link(100)],
       [
         [[0], 1000],
@@ -61,7 +61,7 @@ describe('flows over links', () => {
       [12, 6],
     ],
     [
-      'D3 two links',
+      'two links',
       [link(100), link(100)],
       [
         [[0, 1], 500],
@@ -71,7 +71,7 @@ describe('flows over links', () => {
       [10, 10, 10],
     ],
     [
-      'D5 access links',
+      'access links',
       [link(90), link(10), link(100), link(100)],
       [
         [[1, 0], 100],
@@ -81,7 +81,7 @@ describe('flows over links', () => {
       [10, 10, 130 / 9],
     ],
     [
-      'D6 latency first, then the contest',
+      'latency first, then the contest',
       [link(100, 1)],
       [
         [[0], 200],
@@ -90,7 +90,7 @@ describe('flows over links', () => {
       [4.5, 5],
     ],
     [
-      'D7 half duplex',
+      'half duplex',
       [link(100)],
       [
         [[0], 200],
@@ -99,7 +99,7 @@ describe('flows over links', () => {
       [4, 4],
     ],
     [
-      'D7 full duplex',
+      'full duplex',
       [link(100), link(100)],
       [
         [[0], 200],
@@ -107,10 +107,10 @@ describe('flows over links', () => {
       ],
       [2, 2],
     ],
-    ['D31 Wi-Fi, a station to the wire', [link(54e6 / 8)], [[[0], 1000]], [1000 / (54e6 / 8)]],
-    ['D31 Wi-Fi, station to station', [link(54e6 / 8)], [[[0], 1000, 0, { passes: [2] }]], [2000 / (54e6 / 8)]],
+    ['Wi-Fi, a station to the wire', [link(54e6 / 8)], [[[0], 1000]], [1000 / (54e6 / 8)]],
+    ['Wi-Fi, station to station', [link(54e6 / 8)], [[[0], 1000, 0, { passes: [2] }]], [2000 / (54e6 / 8)]],
     [
-      'D31 Wi-Fi, 22 flows',
+      'Wi-Fi, 22 flows',
       [link(54e6 / 8)],
       Array.from({ length: 22 }, () => [[0], 1e5]),
       Array.from({ length: 22 }, () => 2.2e6 / (54e6 / 8)),
@@ -145,7 +145,7 @@ describe('flows over links', () => {
     ['a link without limit, at once', [{ bandwidth: Infinity, latency: 2 }], [[[0], 10, 1]], [3]],
   ])('%s', (_, links, flows, expected) => close(ends(links, flows), expected))
 
-  it('share a bandwidth that changes (D8)', () => {
+  it('share a bandwidth that changes', () => {
     const during = (network: FluidNetwork, sim: Simulation): void => {
       sim.schedule(4, () => network.setBandwidth(0, 50 * 8))
       sim.schedule(12, () => network.setBandwidth(0, 200 * 8))
@@ -165,7 +165,7 @@ describe('flows over links', () => {
     close(ends([link(100)], [[[0], 200]], { during }), [6])
   })
 
-  it('fail with their link, and go over it again once it is repaired (D9)', () => {
+  it('fail with their link, and go over it again once it is repaired', () => {
     const during = (network: FluidNetwork, sim: Simulation): void => {
       sim.schedule(3, () => network.fail(0))
       sim.schedule(4, () => network.setUp(0, true))
@@ -261,7 +261,7 @@ describe('the rules of TCP', () => {
     [raw, 1e-3, 4.769372],
     [raw, 0.1, 476.937158],
     [fluidPresets['round-trip'], 1e-3, 1.001],
-  ])('bound the rate by window and latency (D27): %#', (preset, latency, expected) => {
+  ])('bound the rate by window and latency: %#', (preset, latency, expected) => {
     close(ends([link(1e10, latency)], [[[0], 1e10]], { options: { preset } }), [expected], 6)
   })
 
@@ -270,7 +270,7 @@ describe('the rules of TCP', () => {
     ['alike', () => undefined, [2, 2]],
     ['a latency grows', (network) => network.setLatency(4, 20), [1.753312, 2]],
     ['a bandwidth falls', (network) => network.setBandwidth(4, 8e3), [1.75, 2]],
-  ])('share by round-trip time (D28): %s', (_, change, expected) => {
+  ])('share by round-trip time: %s', (_, change, expected) => {
     const preset: FluidPreset = { ...fluidPresets['round-trip'], name: 'weight-S', weightS: 20_537 }
     const flows: Flow[] = [
       [[1, 0, 2], 1e3],
@@ -286,7 +286,7 @@ describe('the rules of TCP', () => {
     ['pure', fluidPresets['round-trip'], 0.001462, 138.703988],
     ['CM02', fluidPresets['tcp-cm02'], 0.001462, 145.639041],
     ['LV08', fluidPresets['tcp-lv08'], 0.019014, 150.178356],
-  ])('slow a ping-pong down (D29): %s', (_, preset, ping, total) => {
+  ])('slow a ping-pong down: %s', (_, preset, ping, total) => {
     const sim = new Simulation({ seed: 'ping-pong' })
     const network = new FluidNetwork(sim, { preset })
     network.addLink(link(7.20975e6, 1.461517e-3))
@@ -306,13 +306,13 @@ describe('the rules of TCP', () => {
     expect(sim.now).toBeCloseTo(total, 6)
   })
 
-  it('give the figure of the documentation (D29)', () => {
+  it('give the figure of the documentation', () => {
     const options = { preset: 'tcp-lv08' } as const
     const found = ends([link(125_000, 0.01)], [[[0], 1e5, 0, { reverse: [0] }]], { options })
     expect(found[0]).toBeCloseTo(0.996079, 6)
   })
 
-  it('lose capacity with each flow where the link does (D30)', () => {
+  it('lose capacity with each flow where the link does', () => {
     const degradation = (n: number): number => Math.min(1, 1 - (n - 1) / 10)
     const flows: Flow[] = Array.from({ length: 9 }, (_, i) => [[0], (i + 1) * 1e6])
     const expected = [

@@ -70,7 +70,7 @@ function randomChanges(options: ConstructorParameters<typeof Simulation>[0]): {
 }
 
 describe('a fluid model', () => {
-  it.each(['a', 'b', 'c', 'd', 'e', 'f'])('keeps the invariants whatever happens (D44): seed %s', (seed) => {
+  it.each(['a', 'b', 'c', 'd', 'e', 'f'])('keeps the invariants whatever happens: seed %s', (seed) => {
     const { fluid, done, failed, total } = randomChanges({ seed })
     expect(fluid.activities).toBe(0)
     expect(done.length).toBeGreaterThan(50)

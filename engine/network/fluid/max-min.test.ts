@@ -45,20 +45,20 @@ const on = (c: number, weight = 1): [number, number] => [c, weight]
 
 describe('weighted max-min sharing', () => {
   it.each<[string, Constraint[], Variable[], number[]]>([
-    ['D11 penalties', [[3]], [{ uses: [on(0)] }, { penalty: 2, uses: [on(0)] }], [2, 1]],
-    ['D12 weights', [[3]], [{ uses: [on(0)] }, { uses: [on(0, 2)] }], [1, 1]],
-    ['D13 both', [[20]], [{ uses: [on(0)] }, { penalty: 2, uses: [on(0, 2)] }], [10, 5]],
+    ['penalties', [[3]], [{ uses: [on(0)] }, { penalty: 2, uses: [on(0)] }], [2, 1]],
+    ['weights', [[3]], [{ uses: [on(0)] }, { uses: [on(0, 2)] }], [1, 1]],
+    ['both', [[20]], [{ uses: [on(0)] }, { penalty: 2, uses: [on(0, 2)] }], [10, 5]],
     [
-      'D14 two constraints',
+      'two constraints',
       [[20], [60]],
       [{ uses: [on(0), on(1, 2)] }, { penalty: 2, uses: [on(0, 2)] }, { uses: [on(1)] }],
       [10, 5, 40],
     ],
-    ['D15 fat pipe, penalties', [[10, LARGEST]], [{ uses: [on(0)] }, { penalty: 2, uses: [on(0)] }], [10, 5]],
-    ['D15 fat pipe, weights', [[10, LARGEST]], [{ uses: [on(0)] }, { uses: [on(0, 2)] }], [5, 5]],
-    ['D15 fat pipe, both', [[10, LARGEST]], [{ uses: [on(0)] }, { penalty: 2, uses: [on(0, 2)] }], [10, 5]],
+    ['fat pipe, penalties', [[10, LARGEST]], [{ uses: [on(0)] }, { penalty: 2, uses: [on(0)] }], [10, 5]],
+    ['fat pipe, weights', [[10, LARGEST]], [{ uses: [on(0)] }, { uses: [on(0, 2)] }], [5, 5]],
+    ['fat pipe, both', [[10, LARGEST]], [{ uses: [on(0)] }, { penalty: 2, uses: [on(0, 2)] }], [10, 5]],
     [
-      'D15 two fat pipes',
+      'two fat pipes',
       [
         [10, LARGEST],
         [60, LARGEST],
@@ -72,28 +72,28 @@ describe('weighted max-min sharing', () => {
       [{ uses: [on(0)] }, { penalty: 2, uses: [on(0)] }],
       [10, 10],
     ],
-    ['D16 one user of a degrading constraint', [[10, SHARED, tenPerCentEach]], [{ uses: [on(0)] }], [10]],
-    ['D16 two', [[10, SHARED, tenPerCentEach]], [{ uses: [on(0)] }, { uses: [on(0)] }], [4.5, 4.5]],
+    ['one user of a degrading constraint', [[10, SHARED, tenPerCentEach]], [{ uses: [on(0)] }], [10]],
+    ['two', [[10, SHARED, tenPerCentEach]], [{ uses: [on(0)] }, { uses: [on(0)] }], [4.5, 4.5]],
     [
-      'D16 three',
+      'three',
       [[10, SHARED, tenPerCentEach]],
       [{ uses: [on(0)] }, { penalty: 2, uses: [on(0)] }, { penalty: 2, uses: [on(0)] }],
       [4, 2, 2],
     ],
     [
-      'D16 one active, one idle',
+      'one active, one idle',
       [[10, SHARED, tenPerCentEach]],
       [{ uses: [on(0)] }, { penalty: 0, uses: [on(0)] }],
       [10, 0],
     ],
     [
-      'D17 cross-traffic',
+      'cross-traffic',
       [[1], [1]],
       [{ uses: [on(0), on(1, 0.05)] }, { uses: [on(0), on(1, 0.05)] }, { uses: [on(0, 0.05), on(1)] }],
       [1 / 2.05, 1 / 2.05, 1 / 2.05],
     ],
     [
-      'D17 cross-traffic is no user of a degrading constraint',
+      'cross-traffic is no user of a degrading constraint',
       [[10, SHARED, tenPerCentEach]],
       [{ uses: [on(0)] }, { uses: [on(0, 0.05)] }],
       [10 / 1.05, 10 / 1.05],

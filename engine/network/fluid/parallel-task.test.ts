@@ -38,18 +38,18 @@ describe('a parallel task', () => {
   it.each<[string, number, number]>([
     ['over one link', 1, 1.5],
     ['two over one link', 2, 2.5],
-  ])('pays the latency, then shares (D39): %s', (_, times, expected) => {
+  ])('pays the latency, then shares: %s', (_, times, expected) => {
     expect(alone((task, { network }) => task.transfer(network, [0], 1), times)).toBe(expected)
   })
 
   it.each<[string, number, number]>([
     ['one', 1, 3],
     ['two the same way', 2, 4],
-  ])('goes over the switch (D39): %s', (_, times, expected) => {
+  ])('goes over the switch: %s', (_, times, expected) => {
     expect(alone((task, { network, route }) => task.transfer(network, route(0, 1), 1), times)).toBe(expected)
   })
 
-  it.each([1, 2])('is not shared by an access link that is a fat pipe (D39): %i of them', (times) => {
+  it.each([1, 2])('is not shared by an access link that is a fat pipe: %i of them', (times) => {
     const sim = new Simulation({ seed: 'fat' })
     const fluid = new Fluid(sim, { check: true })
     const network = new FluidNetwork(sim, { fluid })
@@ -59,7 +59,7 @@ describe('a parallel task', () => {
     expect(sim.now).toBe(1.5)
   })
 
-  it('of two disjoint pairs takes as long as one, of opposite ways shares the link (D39)', () => {
+  it('of two disjoint pairs takes as long as one, of opposite ways shares the link', () => {
     expect(
       alone((task, { network, route }) => task.transfer(network, route(0, 1), 1).transfer(network, route(2, 3), 1)),
     ).toBe(3)
@@ -68,7 +68,7 @@ describe('a parallel task', () => {
     ).toBe(4)
   })
 
-  it('scatters, and exchanges all to all (D40)', () => {
+  it('scatters, and exchanges all to all', () => {
     const scatter = alone((task, { network, route }) => {
       for (const [to, bytes] of [1, 2, 3].entries()) task.transfer(network, route(0, to + 1), bytes)
     })
@@ -78,7 +78,7 @@ describe('a parallel task', () => {
     expect([scatter, exchange]).toEqual([8, 8])
   })
 
-  it('ends as a whole, small parts with the large (D41)', () => {
+  it('ends as a whole, small parts with the large', () => {
     const sim = new Simulation({ seed: 'whole' })
     const fluid = new Fluid(sim, { check: true })
     const network = new FluidNetwork(sim, { fluid })
@@ -88,7 +88,7 @@ describe('a parallel task', () => {
     expect(sim.now).toBeCloseTo(0.8001, 7)
   })
 
-  it('computes while something is sent (D42)', () => {
+  it('computes while something is sent', () => {
     const { sim, fluid, network } = star(1)
     const cpu = new Cpu(sim, { name: 'receiver', speed: 1, fluid })
     function* body(): ProcessBody {
@@ -102,7 +102,7 @@ describe('a parallel task', () => {
     expect(sim.now).toBe(2)
   })
 
-  it('computes in step on one host or two (D42)', () => {
+  it('computes in step on one host or two', () => {
     const sim = new Simulation({ seed: 'hosts' })
     const fluid = new Fluid(sim, { check: true })
     const [slow, fast] = [1, 2].map((speed) => new Cpu(sim, { name: `speed ${speed}`, speed, fluid }))
@@ -124,7 +124,7 @@ describe('a parallel task', () => {
     ['bottleneck', false, 2.5],
     ['bottleneck', true, 3.5],
   ])(
-    'shares with others as a whole, or by its parts if fairness goes by them (D43): %s, noise %s',
+    'shares with others as a whole, or by its parts if fairness goes by them: %s, noise %s',
     (name, noise, expected) => {
       const sim = new Simulation({ seed: 'parts' })
       const fluid = new Fluid(sim, { check: true, solver: name === 'max-min' ? new MaxMin() : new BottleneckFair() })

@@ -8,7 +8,7 @@
  * A user's model cannot take the name of a bundled one.
  * @module
  */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import type { Claims } from '../../../models/framework/model/claims/claim.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
@@ -28,6 +28,7 @@ import { compileModule, type FilesRead } from './compile.ts'
 import { analysisCache } from './program-cache.ts'
 import { lineAndCall } from './show-error.ts'
 import { tellOfFile } from '../../../models/framework/parameters/data/input-texts.ts'
+import { isFolder } from '../../../analysis/own-files.ts'
 
 const extensions = ['.ts', '.mts', '.js', '.mjs']
 const looksLikePath = /^\.{0,2}[\\/]|^\.{1,2}$|^[a-z]:[\\/]|\.m?[jt]s$/i
@@ -200,10 +201,6 @@ function dependsOnMeanwhile(folder: string): boolean {
 
 function moduleIn(folder: string): string | undefined {
   return extensions.map((extension) => join(folder, `model${extension}`)).find(existsSync)
-}
-
-function isFolder(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false
 }
 
 function foldersIn(folder: string): string[] {

@@ -4,11 +4,11 @@
  */
 import { execFile } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
-import { dirname, join, parse, relative, resolve } from 'node:path'
+import { dirname, join, parse, posix, relative, resolve } from 'node:path'
 import { CacheRecord } from '../../../analysis/cache-record.ts'
 import { requireConsent } from '../../../analysis/pack/consent.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
-import { allAbove, distRoot, packageRoot, packageVersion } from '../../../models/framework/package-root.ts'
+import { allAbove, packageRoot, packageVersion } from '../../../models/framework/package-root.ts'
 import { sourceRootOf } from './register-model.ts'
 import { settingsFiles } from './settings-files.ts'
 
@@ -26,6 +26,7 @@ interface Checked {
   readonly errors: readonly TypeProblem[]
 }
 
+type PackageManifest = { exports: Record<string, { types?: string }> }
 type Compiler = (...words: string[]) => Promise<string>
 
 /**
@@ -46,8 +47,6 @@ export async function typeErrors(
   if (manifest === undefined || isOnlyOurs) return []
   await requireConsent([manifest])
   const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { version: string }
-  // The types of Meanwhile need `NoInfer`, which came with 5.4. Earlier versions would find errors in right programs.
-  if (version.localeCompare('5.4', 'en', { numeric: true }) < 0) return []
   const [config] = allAbove(folder, 'tsconfig.json')
   const texts = [...sources, ...settingsFiles(folder)].map((file) => readFileSync(file, 'utf8'))
   const record = new CacheRecord<Checked>('types', folder, sources.toSorted().join(), [
@@ -131,13 +130,10 @@ const onlyChecking = {
 
 /** Strict options that resolve imports as `compileModule` does: `meanwhile` is the copy that runs. */
 function defaultOptions(folder: string): object {
-  const { typesVersions } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as {
-    typesVersions: { '*': Record<string, [string]> }
-  }
-  const entries = Object.entries(typesVersions['*']).map(([name, [file]]) => [
-    `meanwhile/${name}`,
-    [join(packageRoot, file)],
-  ])
+  const { exports } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as PackageManifest
+  const paths = Object.entries(exports).flatMap(([name, { types }]) =>
+    types === undefined ? [] : [[posix.join('meanwhile', name), [join(packageRoot, types)]]],
+  )
   return {
     strict: true,
     target: 'esnext',
@@ -147,7 +143,7 @@ function defaultOptions(folder: string): object {
     allowJs: true,
     resolveJsonModule: true,
     types: allAbove(folder, 'node_modules/@types/node').length > 0 ? ['node'] : [],
-    paths: { meanwhile: [join(distRoot, 'engine/index.d.ts')], ...Object.fromEntries(entries) },
+    paths: Object.fromEntries(paths),
   }
 }
 

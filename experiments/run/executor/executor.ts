@@ -27,15 +27,15 @@ export interface Executor {
     signal?: AbortSignal,
     unfinished?: (record: RunRecord) => void,
   ): AsyncIterable<RunRecord>
-  /** How far it is within the runs under way; absent where they are made elsewhere. */
+  /** The progress of the runs under way; absent if the runs are made on other machines. */
   readonly underWay?: UnderWay
   /** Ends workers and connections; nothing is executed afterwards. */
   close?(): Promise<void>
 }
 
 /**
- * Does some runs.
- * @returns their records in the order of the runs; those that the signal has ended are not among them
+ * Executes some runs.
+ * @returns their records in the order of the runs; without the runs that the signal has stopped
  */
 export async function recordsOf(
   executor: Pick<Executor, 'execute'>,
@@ -44,12 +44,12 @@ export async function recordsOf(
 ): Promise<RunRecord[]> {
   const records = new Map<string, RunRecord>()
   for await (const record of executor.execute(specs, signal)) records.set(record.id, record)
-  const done = specs.filter(({ id }) => records.has(id))
-  if (done.every(({ percentiles, derived }) => (percentiles ?? derived) === undefined))
-    return done.map(({ id }) => records.get(id)!)
+  const finished = specs.filter(({ id }) => records.has(id))
+  if (finished.every(({ percentiles, derived }) => (percentiles ?? derived) === undefined))
+    return finished.map(({ id }) => records.get(id)!)
   // Imported on demand: it comes with the reader of studies, and every command loads this file.
   const { computedOf, withComputed } = await import('../../study/metrics/derived-metrics.ts')
-  return done.map((spec) => withComputed(records.get(spec.id)!, computedOf(spec)))
+  return finished.map((spec) => withComputed(records.get(spec.id)!, computedOf(spec)))
 }
 
 /** Maximum number of runs in a batch. */
@@ -57,7 +57,7 @@ const largestBatch = 500
 
 /**
  * Takes runs for one batch.
- * @param wanted its size; rounded, and kept between 1 and `largestBatch`
+ * @param wanted the size of the batch; rounded, and kept between 1 and `largestBatch`
  */
 export function takeBatch(next: () => RunSpec | undefined, wanted: number): RunSpec[] {
   const batch: RunSpec[] = []
@@ -70,7 +70,7 @@ export function takeBatch(next: () => RunSpec | undefined, wanted: number): RunS
   return batch
 }
 
-/** What there is to tell of runs while they are made. */
+/** The state of the runs in progress. */
 export interface UnderWay {
   /** Progress of the runs that have not been yielded yet: each counts by the completed share of its simulated time. */
   readonly done: number
@@ -82,11 +82,11 @@ export interface UnderWay {
 export interface Limits {
   /** Wall-clock seconds, above 0. */
   readonly time?: number | undefined
-  /** What it may keep in memory, in MiB, an integer >= 1; default: its share of the machine. */
+  /** What a run may keep in memory, in MiB, an integer >= 1; default: its share of the machine. */
   readonly memory?: number | undefined
 }
 
-/** The limits of a run: those of the options, else those of the study. */
+/** The limits of a run: the options take precedence over the study. */
 export function limitsOf(
   options: { timeLimit?: number | undefined; memory?: number | undefined },
   study: RunLimits,

@@ -7,7 +7,7 @@
  * `until-precise.ts`, `until-best.ts`, or a time budget. Default runs are lengthened after the first stage
  * (`until-settled.ts`), and rough or skewed estimates then get longer runs or more of them (`until-measured.ts`).
  *
- * A stage is decided only when the one before is complete, so the order in which runs finish does not matter. Only a
+ * A stage is decided only when the stage before it is complete, so the order in which runs finish does not matter. Only a
  * time budget depends on the clock; its counts are saved (`files/allocation.ts`) so that they can be repeated.
  * @module
  */
@@ -32,8 +32,8 @@ import { driftsIn } from './unsettled.ts'
 export interface Sampler {
   /**
    * Runs of the present stage that have no record yet; none when the study is finished. The next stage is decided when
-   * this one is complete, and never sooner, so that the order in which runs finish does not matter.
-   * @param records every record there is, of whatever runs, failed ones included
+   * the present stage is complete, and never sooner, so that the order in which runs finish does not matter.
+   * @param records all records so far, including those of failed runs
    */
   more(records: readonly RunRecord[]): readonly RunSpec[]
 }
@@ -43,7 +43,7 @@ export class StudySampler implements Sampler {
   readonly #sampling: Sampling
   readonly #allocation: Allocation
   readonly #pilots: readonly RunSpec[]
-  /** The warm-up of the runs and what was found out on the way; undefined before the pilot runs are complete. */
+  /** The warm-up of the runs, and the notes from the pilot runs; undefined before the pilot runs are complete. */
   choice: WarmUpChoice | undefined
   /** Replications of each design point that are complete or under way: what is decided stays decided. */
   #counts: number[]
@@ -56,10 +56,10 @@ export class StudySampler implements Sampler {
   /** The drifts in the longest runs of the design points that have gone back to their default. */
   readonly drifting: PointNote[] = []
   /** The design points whose length is still to be tested, and how often they have been lengthened. */
-  #untested: number[]
-  #steps = 0
+  #untestedPoints: number[]
+  #lengthenings = 0
   /** The design points that may still be rough. */
-  #rough: number[]
+  #roughPoints: number[]
   #isLastStage = false
 
   /** @throws when a warm-up is to be found in runs without a finite horizon */
@@ -72,8 +72,8 @@ export class StudySampler implements Sampler {
     if (warmUp.rule === 'fixed') this.choice = { warmUp: warmUp.time, notes: [] }
     this.#counts = points.map(() => 0)
     this.#specs = points.map(() => [])
-    this.#untested = sampling.settling === undefined ? [] : [...points.keys()]
-    this.#rough = sampling.refine === undefined ? [] : [...points.keys()]
+    this.#untestedPoints = sampling.settling === undefined ? [] : [...points.keys()]
+    this.#roughPoints = sampling.refine === undefined ? [] : [...points.keys()]
     this.#allocation = allocationFor(sampling, () => this.choice?.notes ?? [])
   }
 
@@ -88,13 +88,13 @@ export class StudySampler implements Sampler {
     for (;;) {
       const missing = this.chosen().filter(({ id }) => !byId.has(id))
       if (missing.length > 0 || this.#isLastStage) return missing
-      if (this.#untested.length > 0 && this.#counts.some((count) => count > 0)) {
-        this.#untested = this.#untested.filter((point) => this.#lengthens(point, byId))
-        this.#steps++
+      if (this.#untestedPoints.length > 0 && this.#counts.some((count) => count > 0)) {
+        this.#untestedPoints = this.#untestedPoints.filter((point) => this.#lengthens(point, byId))
+        this.#lengthenings++
         continue
       }
-      if (this.#rough.length > 0 && this.#counts.some((count) => count > 0)) {
-        this.#rough = this.#rough.filter((point) => this.#refines(point, byId))
+      if (this.#roughPoints.length > 0 && this.#counts.some((count) => count > 0)) {
+        this.#roughPoints = this.#roughPoints.filter((point) => this.#refines(point, byId))
         continue
       }
       const next = this.#allocation(this.#counts, (point, replications) =>
@@ -108,17 +108,17 @@ export class StudySampler implements Sampler {
     }
   }
 
-  /** Gives a design point its next window, if any. One that settles in none, and may follow a script, goes back to its default. */
+  /** Gives a design point its next window, if any. A point that settles in no window, and may follow a script, goes back to its default. */
   #lengthens(point: number, byId: ReadonlyMap<string, RunRecord>): boolean {
     const { points, settling } = this.#sampling
     const { id } = points[point]!
     const runs = this.#specsOf(point, Math.min(decidingReplications, this.#counts[point]!)).map((spec) =>
       byId.get(spec.id)!,
     )
-    const longer = longerWindow(settling!, runs, this.#windowOf(id), this.#steps)
+    const longer = longerWindow(settling!, runs, this.#windowOf(id), this.#lengthenings)
     if (longer !== undefined) this.lengthened.set(id, longer)
     else {
-      if (this.#steps === 0) return false
+      if (this.#lengthenings === 0) return false
       const drifts = driftsIn(settling!, runs)
       const hasSettled = drifts.length + unsettledBacklogs(runs).length === 0
       if (runs.every(({ courses, isSteady }) => courses && (isSteady || hasSettled))) return false
@@ -187,7 +187,7 @@ function allocationFor(sampling: Sampling, notes: () => readonly PointNote[]): A
   return untilPrecise(sampling, notes)
 }
 
-/** Share of the design points that get more in one round. */
+/** Share of the design points that get more replications in one round. */
 const sharePerRound = 0.1
 
 /**
@@ -204,24 +204,24 @@ function withinTimeBudget(
   const { min, max, until } = sampling.replications
   return (counts, recordsOf) => {
     const fewest = smallest(counts)
-    // One replication of each there must be, whatever the time.
+    // Each design point gets one replication, even if the time is over.
     if (fewest > 0 && timeIsOver()) return [...counts]
     if (fewest < min) return counts.map((count) => Math.max(count, fewest + 1))
     const hasTargets = Object.keys(until).length > 0
     const targets = hasTargets ? until : anyTarget(sampling.metrics)
-    // A fixed number is the fewest here: time decides about the rest.
-    const most = hasTargets ? max : Infinity
+    // A fixed number of replications is only the minimum here; the time budget decides the rest.
+    const mostReplications = hasTargets ? max : Infinity
     const notes = notesNow()
     const candidates = counts
       .map((count, point) => {
         const distance = distanceToTargets(sampling, targets, point, recordsOf(point, count), notes)
-        return { point, count, distance: count >= most ? 0 : distance }
+        return { point, count, distance: count >= mostReplications ? 0 : distance }
       })
       .filter(({ distance }) => distance > 1)
       .sort((a, b) => b.distance - a.distance || a.point - b.point)
     const next = [...counts]
     for (const { point, count } of candidates.slice(0, Math.ceil(sharePerRound * counts.length))) {
-      next[point] = Math.min(most, count + increment)
+      next[point] = Math.min(mostReplications, count + increment)
     }
     return next
   }

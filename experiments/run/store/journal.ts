@@ -31,6 +31,7 @@ import {
 } from './journal-file.ts'
 import { lockFolder } from './lock.ts'
 import type { Shard } from './shard.ts'
+import { getOrInsert } from '../../../models/framework/values/maps.ts'
 
 export type { JournalIdentity } from './journal-file.ts'
 
@@ -77,18 +78,18 @@ export class Journal {
   /** The runs that count: those of the current code, or of code that is accepted as equivalent. */
   readonly #locations = new Map<string, RecordLocation>()
   /** Runs that other code has made, and that did not fail. */
-  readonly #ofOtherCode = new Map<string, RecordLocation>()
-  readonly #same: SameCode[] = []
+  readonly #outdatedLocations = new Map<string, RecordLocation>()
+  readonly #sameCodePairs: SameCode[] = []
   readonly #codes = new Map<string | undefined, RunCode>()
   /** Hashes of the code whose runs count. */
-  #accepted: ReadonlySet<string | undefined>
-  #own: JournalFile | undefined
+  #acceptedCodes: ReadonlySet<string | undefined>
+  #writtenFile: JournalFile | undefined
 
   private constructor(folder: string, identity: JournalIdentity | undefined, options: JournalOptions) {
     this.#folder = folder
     this.#identity = identity
     this.#options = options
-    this.#accepted = new Set([options.code?.hash])
+    this.#acceptedCodes = new Set([options.code?.hash])
   }
 
   /**
@@ -102,7 +103,7 @@ export class Journal {
       claimFolder(folder)
       if (options.shard === undefined) journal.#unlock = lockFolder(folder)
       if (options.fresh === true) deleteResults(folder, (name) => name !== savedStudyName && name !== originName)
-      if (options.shard === undefined) journal.#ownFile()
+      if (options.shard === undefined) journal.#fileToWrite()
       journal.refresh()
       return journal
     } catch (error) {
@@ -129,7 +130,7 @@ export class Journal {
   /** A code hash, and those that the journals of a folder have found to give the same results. Takes no lock. */
   static equivalentCodes(folder: string, hash: string): Set<string | undefined> {
     const journal = new Journal(folder, undefined, {})
-    for (const entry of Journal.entries(folder)) if (entry.kind === 'same') journal.#same.push(entry.codes)
+    for (const entry of Journal.entries(folder)) if (entry.kind === 'same') journal.#sameCodePairs.push(entry.codes)
     return journal.#equalTo(hash)
   }
 
@@ -148,24 +149,24 @@ export class Journal {
     return this.#locations.has(id)
   }
 
-  /** Saves a finished run with a single write; a later record of the same run takes the place of the earlier one. */
+  /** Saves a finished run with a single write; a later record of the same run replaces the earlier record. */
   append(record: RunRecord): void {
-    const ownFile = this.#ownFile()
-    const location = ownFile.append(record, this.#options.code)
+    const file = this.#fileToWrite()
+    const location = file.append(record, this.#options.code)
     this.#locations.set(record.id, {
-      file: ownFile,
+      file,
       ...location,
       ok: record.stop !== 'error',
       code: this.#options.code?.hash,
     })
   }
 
-  /** Saves again those of some runs that were saved with other free factors, so that the ids in the tables find them. */
+  /** Saves again the runs that were saved with other free factors, so that the ids in the tables find them. */
   saveMoved(runs: readonly RunRecord[]): void {
     for (const { id, study } of runs) {
       const { movedFrom, code } = this.#locations.get(id) ?? {}
       // A merge has no code of its own to note with them.
-      if (movedFrom === undefined || !this.#accepted.has(code)) continue
+      if (movedFrom === undefined || !this.#acceptedCodes.has(code)) continue
       this.append(this.#options.ids!.moved!({ ...this.read(id)!, id: movedFrom, study }))
     }
   }
@@ -175,14 +176,14 @@ export class Journal {
    * and undefined if there is one whose code is not known.
    */
   otherCodeOf(id: string): string | undefined | null {
-    const location = this.#ofOtherCode.get(id)
+    const location = this.#outdatedLocations.get(id)
     if (location === undefined) return null
-    return this.#same.length === 0 ? location.code : [...this.#equalTo(location.code)].sort()[0]
+    return this.#sameCodePairs.length === 0 ? location.code : [...this.#equalTo(location.code)].sort()[0]
   }
 
   /** The record of a run that other code has made. */
   readOther(id: string): RunRecord | undefined {
-    const location = this.#ofOtherCode.get(id)
+    const location = this.#outdatedLocations.get(id)
     return location?.file.record(location)
   }
 
@@ -194,9 +195,9 @@ export class Journal {
   /** Accepts other code as equivalent, so that its runs count from now on. */
   acceptCode(other: string): void {
     const codes: SameCode = [other, this.#options.code!.hash]
-    this.#ownFile().appendSame(codes)
-    this.#same.push(codes)
-    this.#promote()
+    this.#fileToWrite().appendSame(codes)
+    this.#sameCodePairs.push(codes)
+    this.#countEquivalentRuns()
   }
 
   /** Hash of the code that has made a run that counts. */
@@ -220,7 +221,7 @@ export class Journal {
 
   /** Waits until all that was appended is on the disk. */
   sync(): void {
-    this.#own?.sync()
+    this.#writtenFile?.sync()
   }
 
   /** The record of a run, failed ones included; undefined when there is none. */
@@ -236,29 +237,27 @@ export class Journal {
   refresh(): void {
     const folders = [this.#folder, ...(this.#options.reuse ?? [])]
     for (const path of folders.flatMap(journalFiles)) {
-      if (path === this.#own?.path) continue
-      let file = this.#files.get(path)
-      if (file === undefined) this.#files.set(path, (file = JournalFile.read(path, this.#options.ids)))
-      this.#readNewEntries(file)
+      if (path === this.#writtenFile?.path) continue
+      this.#readNewEntries(getOrInsert(this.#files, path, () => JournalFile.read(path, this.#options.ids)))
     }
   }
 
   /** Syncs, closes the files and unlocks the folder. */
   close(): void {
     try {
-      this.#own?.close()
+      this.#writtenFile?.close()
     } finally {
       this.#unlock()
     }
   }
 
-  /** The file that this process writes; that of a shard is made when there is something to write. */
-  #ownFile(): JournalFile {
-    if (this.#own !== undefined) return this.#own
+  /** The file that this process writes; a shard's file is created at the first write. */
+  #fileToWrite(): JournalFile {
+    if (this.#writtenFile !== undefined) return this.#writtenFile
     const { shard, ids } = this.#options
     const name = shard ? `journal.${shard.index}-of-${shard.count}.${uniqueName()}.ndjson` : Journal.fileName
     const newFile = JournalFile.write(join(this.#folder, name), ids)
-    this.#own = newFile
+    this.#writtenFile = newFile
     this.#readNewEntries(newFile)
     newFile.cutTorn()
     if (newFile.empty) newFile.writeHeader(this.#identity!)
@@ -273,20 +272,20 @@ export class Journal {
         if (problem !== undefined) throw new Error(problem)
       }
       if (entry.kind === 'code') this.#codes.set(entry.code.hash, entry.code)
-      if (entry.kind === 'same') this.#same.push(entry.codes)
+      if (entry.kind === 'same') this.#sameCodePairs.push(entry.codes)
       if (entry.kind !== 'run') continue
       const { id, ok, offset, length, code, movedFrom } = entry
       const location = { file, offset, length, ok, code, movedFrom }
-      if (this.#options.code === undefined || this.#accepted.has(code)) this.#count(id, location)
-      else if (ok) this.#ofOtherCode.set(id, location)
+      if (this.#options.code === undefined || this.#acceptedCodes.has(code)) this.#addLocation(id, location)
+      else if (ok) this.#outdatedLocations.set(id, location)
     }
-    this.#promote()
+    this.#countEquivalentRuns()
   }
 
-  #count(id: string, location: RecordLocation): void {
-    const known = this.#locations.get(id)
-    if (known?.ok === true && known.file !== location.file) {
-      if (location.ok && known.code === location.code) refuseContradiction(known, location)
+  #addLocation(id: string, location: RecordLocation): void {
+    const earlier = this.#locations.get(id)
+    if (earlier?.ok === true && earlier.file !== location.file) {
+      if (location.ok && earlier.code === location.code) refuseContradiction(earlier, location)
       return
     }
     this.#locations.set(id, location)
@@ -297,20 +296,21 @@ export class Journal {
     const equal = new Set(codes)
     for (let size = 0; size < equal.size;) {
       size = equal.size
-      for (const pair of this.#same) if (pair.some((code) => equal.has(code))) pair.forEach((code) => equal.add(code))
+      for (const pair of this.#sameCodePairs)
+        if (pair.some((code) => equal.has(code))) pair.forEach((code) => equal.add(code))
     }
     return equal
   }
 
   /** Counts the runs of code that has been found to give the same results. */
-  #promote(): void {
-    const accepted = this.#equalTo(...this.#accepted)
-    if (accepted.size === this.#accepted.size) return
-    this.#accepted = accepted
-    for (const [id, location] of this.#ofOtherCode) {
+  #countEquivalentRuns(): void {
+    const accepted = this.#equalTo(...this.#acceptedCodes)
+    if (accepted.size === this.#acceptedCodes.size) return
+    this.#acceptedCodes = accepted
+    for (const [id, location] of this.#outdatedLocations) {
       if (!accepted.has(location.code)) continue
-      this.#ofOtherCode.delete(id)
-      if (!this.has(id)) this.#count(id, location)
+      this.#outdatedLocations.delete(id)
+      if (!this.has(id)) this.#addLocation(id, location)
     }
   }
 }
@@ -344,19 +344,19 @@ function problemOfHeader(
   found: Partial<JournalIdentity> | undefined,
   wanted: JournalIdentity,
 ): string | undefined {
-  const named = ({ study, model, set, real }: Partial<JournalIdentity>): string =>
+  const describe = ({ study, model, set, real }: Partial<JournalIdentity>): string =>
     [`study "${study}" (model "${model}")`, commandLine([...settingWords(set), ...(real ? ['--real'] : [])])]
       .filter((text) => text !== '')
       .join(' with ')
   // More replications add to the saved runs.
-  const essence = (identity: Partial<JournalIdentity>): string => {
+  const withoutReplications = (identity: Partial<JournalIdentity>): string => {
     const { '--replications': _, ...set } = identity.set ?? {}
-    return named({ ...identity, set })
+    return describe({ ...identity, set })
   }
-  if (found !== undefined && essence(found) === essence(wanted)) return undefined
-  const holds = typeof found?.study === 'string' ? named(found) : `an unrelated ${Journal.fileName}`
+  if (found !== undefined && withoutReplications(found) === withoutReplications(wanted)) return undefined
+  const holds = typeof found?.study === 'string' ? describe(found) : `an unrelated ${Journal.fileName}`
   return (
-    `The results folder "${folder}" holds ${holds}; this is ${named(wanted)}. ` +
+    `The results folder "${folder}" holds ${holds}; this is ${describe(wanted)}. ` +
     'Choose another folder with --out, or give --fresh to delete those results.'
   )
 }

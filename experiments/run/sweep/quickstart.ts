@@ -5,6 +5,7 @@ import { formatEstimate, formatPoint, unitIn } from '../../../analysis/format.ts
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { bundledStudies } from '../../study/files/bundled.ts'
 import type { SweepResult } from './sweep.ts'
+import { flagsWith } from '../../../analysis/flag-table.ts'
 
 /** A study or two of each area, all of them done in a minute or two. */
 const showcase: readonly string[] = [
@@ -78,7 +79,7 @@ export function quickstartStudies(
 }
 
 /** The flags that an interval does not show by itself. */
-const doubtsOf = ({ flags }: SummaryRow): string[] => withoutFlags(flags, 'WIDE', 'GAIN', 'UNANSWERED')
+const namedFlagsOf = ({ flags }: SummaryRow): string[] => withoutFlags(flags, ...flagsWith('isQuiet'))
 
 /**
  * What the results say to the question of a main study. Another study, or one that was edited and lacks a design point,
@@ -90,7 +91,7 @@ export function answerOf({ summary, description }: Pick<SweepResult, 'summary' |
     summary.filter((row) => row.metric === metric && row.method !== 'theory' && !Number.isNaN(row.estimate))
   const text = (row: SummaryRow): string =>
     formatEstimate(row, unitIn(metrics, row.metric)) +
-    (doubtsOf(row).length > 0 ? ` (flagged ${doubtsOf(row).join(', ')})` : '')
+    (namedFlagsOf(row).length > 0 ? ` (flagged ${namedFlagsOf(row).join(', ')})` : '')
   let isComplete = true
   const answer = answers[name]?.((metric, levels) => {
     const row = rowsOf(metric).find((one) => isDeepStrictEqual({ ...one.factors }, levels))
@@ -100,7 +101,7 @@ export function answerOf({ summary, description }: Pick<SweepResult, 'summary' |
   if (answer !== undefined && isComplete) return answer
   const rows = rowsOf([charts[0]?.y].flat()[0] ?? metrics[0]?.name)
   const varying = rows.filter(({ low, high }) => high > low)
-  const row = varying.findLast((one) => doubtsOf(one).length === 0) ?? varying.at(-1) ?? rows.at(-1)
+  const row = varying.findLast((one) => namedFlagsOf(one).length === 0) ?? varying.at(-1) ?? rows.at(-1)
   if (row === undefined) return 'See the charts.'
   return `For example, ${row.metric} is ${text(row)}${factors.length === 0 ? '' : ` at ${formatPoint(row.factors, factors)}`}.`
 }

@@ -19,7 +19,7 @@ import type { ComputedMetric } from '../metrics/derived-metrics.ts'
 import { pointId, runId } from './run-id.ts'
 import { countLimits } from '../../../models/framework/values/limits.ts'
 
-/** What a run is asked to be, which its record says again. */
+/** The keys that the spec of a run shares with its record. */
 type SpecKey =
   | 'id'
   | 'study'
@@ -49,7 +49,7 @@ export interface RunSpec extends Pick<RunRecord, SpecKey> {
   readonly percentiles?: readonly FurtherPercentile[]
   /** Metrics that its study derives; absent when there are none. */
   readonly derived?: readonly ComputedMetric[]
-  /** Present where the run is to tell where the time of its requests goes, which it then does more slowly and with the same results. */
+  /** Present if the run is to break down the latency of its requests. The run is then slower, and has the same results. */
   readonly followsRequests?: true
 }
 
@@ -88,15 +88,15 @@ export interface PlanSettings extends Pick<
 }
 
 /** A study, as far as its runs are concerned. */
-interface Described {
+interface DescribedStudy {
   readonly description: StudyDescription
   readonly model: { readonly program?: string }
 }
 
 /** The settings of the plan that a study describes. */
-export function planSettings({ description, model: { program } }: Described): PlanSettings {
+export function planSettings({ description, model: { program } }: DescribedStudy): PlanSettings {
   const { name: study, model, data, added, seed, replications, warmUp, horizon, windows, pairs, real } = description
-  const optional = {
+  const optionalKeys = {
     ...(data && { data }),
     ...(added && { added }),
     ...(windows && { windows }),
@@ -106,7 +106,7 @@ export function planSettings({ description, model: { program } }: Described): Pl
     ...(description.free && { free: description.free }),
     ...percentilesOf(description),
   }
-  return { study, model, program, seed, replications, warmUp, horizon, ...optional }
+  return { study, model, program, seed, replications, warmUp, horizon, ...optionalKeys }
 }
 
 /** The further percentiles and the derived metrics of a study, as keys of its plan; no key where there are none. */
@@ -127,7 +127,7 @@ export interface Plan {
 
 /**
  * The number of runs of a plan.
- * @throws when they are too many
+ * @throws when the runs are too many
  */
 export function countRuns({ replications }: Pick<PlanSettings, 'replications'>, points: readonly unknown[]): number {
   const runs = points.length * replications
@@ -159,8 +159,8 @@ export function makePlan(settings: PlanSettings, points: readonly Readonly<Recor
   return { points: designPoints, specs }
 }
 
-/** The runs of a study, where it has as many replications of each design point. */
-export function planOf(study: Described & { readonly points: readonly DesignPoint['parameters'][] }): Plan {
+/** The runs of a study, with the same number of replications at each design point. */
+export function planOf(study: DescribedStudy & { readonly points: readonly DesignPoint['parameters'][] }): Plan {
   return makePlan(planSettings(study), study.points)
 }
 
@@ -172,7 +172,7 @@ export function specOf(settings: PlanSettings, { id: point, parameters }: Design
   const twin = mirrored === undefined ? {} : { twinOf: mirrored }
   const id = runId({ ...settings, warmUp, horizon, parameters, replication, ...twin })
   const files = filesOfRun(parameters, program)
-  const along = {
+  const optionalKeys = {
     ...(real && { real }),
     ...(terminating && { terminating }),
     ...(free && { free }),
@@ -181,12 +181,12 @@ export function specOf(settings: PlanSettings, { id: point, parameters }: Design
     ...(percentiles && { percentiles }),
     ...(derived && { derived }),
   }
-  return { id, study, model, point, replication, ...twin, seed, warmUp, horizon, parameters, ...along }
+  return { id, study, model, point, replication, ...twin, seed, warmUp, horizon, parameters, ...optionalKeys }
 }
 
 /**
  * The same run, with its parameters at `auto` no coarser than a detail. That is another run, with another id.
- * @param savedId that of a saved run. If it is the id of `spec`, the run has chosen the detail by itself, and stays
+ * @param savedId the id of a saved run. If `spec` has that id, the run has chosen the detail by itself, and is kept
  */
 export function atDetail(
   { data, added }: Pick<PlanSettings, 'data' | 'added'>,
@@ -198,11 +198,11 @@ export function atDetail(
   return { ...spec, leastDetail, id: runId({ ...spec, ...(data && { data }), added, leastDetail }) }
 }
 
-/** Any replication of the first design point of a study, also one beyond those that it plans. */
+/** Any replication of the first design point of a study, even beyond the planned replications. */
 export const replicationOf = (study: Parameters<typeof planOf>[0], replication: number): RunSpec =>
   specOf(planSettings(study), pointsOf(study)[0]!, replication)
 
 /** A run spec without its files and program, as its record holds it. */
-export function withoutFiles({ files: _files, program: _program, ...named }: RunSpec): RunSpec {
-  return named
+export function withoutFiles({ files: _files, program: _program, ...spec }: RunSpec): RunSpec {
+  return spec
 }

@@ -5,6 +5,7 @@ import { describeParameters, resolvedPoint } from '../../../models/framework/mod
 import { withExactValues } from './formulas.ts'
 import type { DesignPoint } from './plan.ts'
 import { levelEntries } from '../../../models/framework/metrics/levels.ts'
+import { messageOf } from '../../../analysis/errors.ts'
 
 /**
  * A model's closed-form values (possibly infinite) and constant metrics at some design points.
@@ -53,6 +54,6 @@ function evaluated<T>(model: Model, metric: string, parameters: DesignPoint['par
     return formula()
   } catch (cause) {
     const where = `Model "${model.name}", closed form of "${metric}" at ${describeParameters(model, parameters)}`
-    throw new Error(`${where}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause })
+    throw new Error(`${where}: ${messageOf(cause)}`, { cause })
   }
 }

@@ -4,7 +4,7 @@ import { quantity } from '../../../analysis/chart/amounts.ts'
 import { list, many } from '../../../analysis/words.ts'
 import { streamLabels } from '../../../engine/index.ts'
 import type { PartFault } from '../../../models/framework/parameters/faults/part-faults.ts'
-import { activeFaults } from '../../../models/framework/systems/parts/faults-of-system.ts'
+import { activeFaults, listedFaults } from '../../../models/framework/systems/parts/faults-of-system.ts'
 import type { StudyOptions } from '../../../experiments/run/sweep/run-study.ts'
 import type { Assignment } from '../../../experiments/study/factors/design.ts'
 import { runSteps } from '../search/find-cheapest.ts'
@@ -13,7 +13,7 @@ import { SequentialTest } from '../search/sequential-test.ts'
 import { findFirst } from '../limit/find-limit.ts'
 import { diagnose, type Diagnosis } from './diagnose.ts'
 import { remediesFor, shorterFaults, type Shortfall, type Step } from './remedies.ts'
-import { withFieldsApplied } from '../../../models/framework/model/resolve.ts'
+import { isInert } from '../../../models/framework/network/site-fault.ts'
 
 type Options = Omit<StudyOptions, 'sampler'>
 
@@ -65,22 +65,26 @@ export async function tryFaults(shortfall: Shortfall, options: Options): Promise
   const { diagnosis } = shortfall
   const { seen, runs, missed } = diagnosis
   const { faults } = activeFaults(seen.p)
-  const ofSites = seen.model.network && activeFaults(seen.p).intensity > 0 ? (seen.p['network.faults'] as []).length : 0
-  const none = { ...(faults.length > 0 && { faults: 'none' }), ...(ofSites > 0 && { 'network.faults': 'none' }) }
-  const without = faults.length + ofSites === 0 ? undefined : await diagnoseWith(none, shortfall, options)
+  const siteFaults =
+    seen.model.network && activeFaults(seen.p).intensity > 0 ? (seen.p['network.faults'] as []).length : 0
+  const none = { ...(faults.length > 0 && { faults: 'none' }), ...(siteFaults > 0 && { 'network.faults': 'none' }) }
+  const without = faults.length + siteFaults === 0 ? undefined : await diagnoseWith(none, shortfall, options)
   if (without === undefined || without.isUnmeasured) return shortfall
   const miss = ({ missed: { length } }: Diagnosis): string =>
     length === 0 ? 'no run misses' : `${length} of ${many(runs.length, 'run')} ${length === 1 ? 'misses' : 'miss'}`
-  const matter = without.missed.length < missed.length
+  const faultsMatter = without.missed.length < missed.length
   const trials = [
-    `Without the ${faults.length + ofSites === 1 ? 'fault' : 'faults'}, ${miss(without)} the objective${matter ? '' : ' too'}.`,
+    `Without the ${faults.length + siteFaults === 1 ? 'fault' : 'faults'}, ${miss(without)} the objective${faultsMatter ? '' : ' too'}.`,
   ]
   if (without.missed.length > 0 && without.headline !== diagnosis.headline)
     trials.push(`In those runs: ${without.headline}`)
   const apart =
-    matter && ofSites === 0 && faults.length > 1 && faults.length <= mostFaults ? separateFaults(shortfall) : []
+    faultsMatter && siteFaults === 0 && faults.length > 1 && faults.length <= mostFaults
+      ? separateFaults(diagnosis)
+      : []
+  const faultsParameter = shortfall.study.model.parameters['faults']!
   const withOnly = (some: typeof apart): Promise<Diagnosis | undefined> =>
-    diagnoseWith({ faults: `[${some.map(({ text }) => text).join(', ')}]` }, shortfall, options)
+    diagnoseWith({ faults: faultsParameter.parse(some.map(({ named }) => named)) }, shortfall, options)
   const harmless: typeof apart = []
   for (const fault of apart) {
     const alone = await withOnly([fault])
@@ -99,15 +103,15 @@ export async function tryFaults(shortfall: Shortfall, options: Options): Promise
 }
 
 /** Each fault of a setting: as an entry of the parameter `faults`, and in words. */
-function separateFaults({ study, diagnosis }: Shortfall): { text: string; words: string }[] {
-  const { faults } = activeFaults(diagnosis.seen.p)
-  // The canonical text is a list of flat mappings. With its label for a name, a fault keeps its random numbers.
-  const fields = String(withFieldsApplied(study.model, study.values)['faults']).match(/(?<=\{)[^}]*/g)!
+function separateFaults({ seen }: Diagnosis): { named: PartFault; words: string }[] {
+  const faults = listedFaults(seen.p).filter((fault) => !isInert(fault))
+  // With its label for a name, a fault keeps its random numbers.
   const labels = streamLabels(faults)
-  return faults.map(({ kind, at = 0 }, i) => {
+  return faults.map((fault, i) => {
+    const { kind, at = 0 } = fault
     const hasTwin = faults.some((other, j) => j !== i && other.kind === kind && (other.at ?? 0) === at)
     return {
-      text: `{${fields[i]!.replace(/, name: [^,]*/, '')}, name: ${labels[i]}}`,
+      named: { ...fault, name: labels[i]! },
       words: `the ${faultNouns[kind]} at ${quantity(at, 's')}${hasTwin ? ` (fault ${i + 1})` : ''}`,
     }
   })

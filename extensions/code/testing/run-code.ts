@@ -1,6 +1,5 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { setSourceMapsSupport } from 'node:module'
-import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { setImmediate } from 'node:timers'
 import type { System } from '../../../models/framework/model/description.ts'
@@ -11,6 +10,7 @@ import { type CodeBox, codePart } from '../box/code-part.ts'
 import { buildBundle } from '../bundle/build-bundle.ts'
 import type { CodeBundle } from '../bundle/bundle.ts'
 import { type CodeEvent, traceCode } from '../node/trace.ts'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 
 /** @param files texts by their paths from the folder */
 export function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
@@ -25,15 +25,11 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
  * @param others further files, by name
  */
 export async function bundleOf(source: string, others: Readonly<Record<string, string>> = {}): Promise<CodeBundle> {
-  const folder = mkdtempSync(join(tmpdir(), 'meanwhile-code-'))
-  try {
-    if (!Object.keys(others).some((name) => name.startsWith('node_modules/')))
-      symlinkSync(join(packageRoot, 'node_modules'), join(folder, 'node_modules'), 'junction')
-    writeFiles(folder, { 'app.ts': source, ...others })
-    return await buildBundle(folder, { code: 'app.ts', respond: 'respond.ts' in others ? 'respond.ts' : undefined })
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  using scratch = scratchFolder('code')
+  if (!Object.keys(others).some((name) => name.startsWith('node_modules/')))
+    symlinkSync(join(packageRoot, 'node_modules'), join(scratch.path, 'node_modules'), 'junction')
+  writeFiles(scratch.path, { 'app.ts': source, ...others })
+  return await buildBundle(scratch.path, { code: 'app.ts', respond: 'respond.ts' in others ? 'respond.ts' : undefined })
 }
 
 /** The system around a box `app`. */

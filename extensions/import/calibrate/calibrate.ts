@@ -31,7 +31,7 @@ import {
   undeterminedOf,
 } from './intervals.ts'
 import { descend, type Fit, residualsAt, slopesAt, stepOf } from './least-squares.ts'
-import { maxNorm, sum, type Vector } from './matrix.ts'
+import { maxNorm, sum, type Vector } from '../../../analysis/statistics/matrix.ts'
 import { type LoadNoise, noiseOf, type Posterior, posteriorOf } from './noise.ts'
 import { type Problem, type RunOptions, Runs, settingAt, type Simulated, Simulator } from './simulator.ts'
 import { minBy, roughFits, walkIntegers } from './search.ts'

@@ -3,7 +3,7 @@
  * Math.pow and Math.log, whose last bits differ between engines. Here a Jacobian is one batch of asynchronous runs.
  */
 import { math } from '../../../engine/index.ts'
-import { Cholesky, dot, type Matrix, maxNorm, type Vector } from './matrix.ts'
+import { Cholesky, dot, type Matrix, maxNorm, type Vector } from '../../../analysis/statistics/matrix.ts'
 import { missingResidual, type Simulator } from './simulator.ts'
 import { moved } from './unknowns.ts'
 

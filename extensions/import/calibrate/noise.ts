@@ -7,7 +7,7 @@
 import { average, moments } from '../../../analysis/statistics/moments.ts'
 import { math } from '../../../engine/index.ts'
 import { type Fit, type Step, stepOf, type Weights } from './least-squares.ts'
-import { Cholesky, dot, type Matrix, sum, type Vector } from './matrix.ts'
+import { Cholesky, dot, type Matrix, sum, type Vector } from '../../../analysis/statistics/matrix.ts'
 import { offsetOf, type Simulated } from './simulator.ts'
 import type { Load } from './targets.ts'
 
@@ -111,7 +111,8 @@ export function posteriorOf(noise: readonly LoadNoise[], fits: readonly Fit[], l
   const all = [...gridOf(noise)].flatMap(([sizes, prior]) => {
     const weights = weightsOf(noise, sizes, leftOut)
     const steps = fits.map((fit) => stepOf(fit, weights))
-    const volume = sum(weights.map((one) => one?.logDeterminant ?? 0)) + steps[0]!.information.logDeterminant
+    const volume =
+      sum(weights.map((weight) => (weight ? logDeterminant(weight) : 0))) + logDeterminant(steps[0]!.information)
     return steps.map((step, i) => ({ fit: fits[i]!, step, sizes, log: math.ln(prior) - (volume + step.cost) / 2 }))
   })
   const highest = all.reduce((most, { log }) => Math.max(most, log), -Infinity)
@@ -122,3 +123,5 @@ export function posteriorOf(noise: readonly LoadNoise[], fits: readonly Fit[], l
   const expected = (i: 0 | 1 | 2): number => sum(components.map(({ sizes, share }) => share * sizes[i]))
   return { components, weights: weightsOf(noise, [expected(0), expected(1), expected(2)], leftOut) }
 }
+
+const logDeterminant = ({ diagonal }: Cholesky): number => 2 * sum(diagonal.map((entry) => math.ln(entry)))

@@ -1,7 +1,7 @@
 import { math } from '../../../engine/index.ts'
 import { sobolPoints } from '../../../experiments/study/design/sobol.ts'
 import { costOf, descend, type Fit, stepOf, type Weights } from './least-squares.ts'
-import { Cholesky, sum, type Vector } from './matrix.ts'
+import { Cholesky, sum, type Vector } from '../../../analysis/statistics/matrix.ts'
 import type { Problem, Simulator } from './simulator.ts'
 import { moved, type Unknown, clamp } from './unknowns.ts'
 

@@ -13,7 +13,7 @@ import { Journal, otherResults } from '../../../experiments/run/store/journal.ts
 import type { Study } from '../../../experiments/study/study.ts'
 import { runStudy, type StudyOptions } from '../../../experiments/run/sweep/run-study.ts'
 import { lookForOtherCode } from '../../../experiments/run/sweep/runs-of-other-code.ts'
-import type { Matrix, Vector } from './matrix.ts'
+import type { Matrix, Vector } from '../../../analysis/statistics/matrix.ts'
 import type { Subject } from './subject.ts'
 import type { Load, Target } from './targets.ts'
 import { type Unknown, valuesOfPoint } from './unknowns.ts'

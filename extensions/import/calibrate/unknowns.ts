@@ -2,7 +2,7 @@ import { type Law, math, parseLaw } from '../../../engine/index.ts'
 import type { Parameter, ParameterValues } from '../../../models/framework/parameters/parameter.ts'
 import { didYouMean, namesLike } from '../../../models/framework/values/suggest.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
-import type { Vector } from './matrix.ts'
+import type { Vector } from '../../../analysis/statistics/matrix.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
 
 /** A positive number that is searched for. */

@@ -15,6 +15,7 @@ import {
   workloadOf,
 } from '../../../experiments/inputs/measurements/traces/workload-names.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
+import { sum } from '../../../analysis/statistics/matrix.ts'
 
 export interface CpuOptions {
   /** A limit in the metrics takes precedence over theirs. */
@@ -29,7 +30,6 @@ const askForUnit = 'state the unit with --cpu-unit cores, m or % (of a core)'
 
 const valuesOf = (series: readonly Series[]): number[] =>
   series.flatMap(({ points }) => points.map(([, value]) => value))
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)
 const millicores = (cores: number): string => `${toDigits(1000 * cores, 3)}m`
 const isUsage = ({ kind }: Series): boolean => kind === 'usage' || kind === 'counter' || kind === 'share'
 

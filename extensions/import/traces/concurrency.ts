@@ -5,7 +5,7 @@
 import { largest, smallest } from '../../../models/framework/values/extremes.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { Spans } from '../../../experiments/inputs/measurements/traces/spans.ts'
-import { dot, sum } from '../calibrate/matrix.ts'
+import { dot, sum } from '../../../analysis/statistics/matrix.ts'
 import { type Call, isAsync, latencyOf, queued } from './call-trees.ts'
 import { type Endpoint, endpointOf, sampleOf } from './endpoints.ts'
 

@@ -9,7 +9,7 @@ import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { UsageSample } from '../cluster/cluster.ts'
 import { workloadOf } from '../../../experiments/inputs/measurements/traces/workload-names.ts'
 import { firstFrom } from '../../../experiments/inputs/measurements/loads/request-loads.ts'
-import { Cholesky, dot, type Matrix, sum, type Vector } from '../calibrate/matrix.ts'
+import { Cholesky, dot, type Matrix, sum, type Vector } from '../../../analysis/statistics/matrix.ts'
 import type { Endpoint } from './endpoints.ts'
 import type { Recording } from './recording.ts'
 

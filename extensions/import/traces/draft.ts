@@ -6,7 +6,7 @@ import type { ByService, CpuUsage, Traced, Workload } from '../cluster/cluster.t
 import type { Identity } from '../../../experiments/inputs/measurements/traces/spans.ts'
 import { Notes, someOf } from '../../../experiments/inputs/measurements/traces/workload-names.ts'
 import type { Spans } from '../../../experiments/inputs/measurements/traces/spans.ts'
-import { dot, sum } from '../calibrate/matrix.ts'
+import { dot, sum } from '../../../analysis/statistics/matrix.ts'
 import { type Call, callTrees, forEachCall, queued, type Request } from './call-trees.ts'
 import { findPools, otherPoolFullAt, type Pool } from './concurrency.ts'
 import { type Endpoint, endpointOf, findEndpoints, isTraining, sampleOf } from './endpoints.ts'

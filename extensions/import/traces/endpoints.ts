@@ -2,7 +2,7 @@
 import { many } from '../../../analysis/words.ts'
 import { getOrInsert } from '../../../models/framework/values/maps.ts'
 import { limits } from '../../../models/framework/systems/parts/check-calls.ts'
-import { dot, sum } from '../calibrate/matrix.ts'
+import { dot, sum } from '../../../analysis/statistics/matrix.ts'
 import { type Call, type Callee, forEachCall, latencyOf, type Request } from './call-trees.ts'
 
 /** After `findEndpoints`, the callee of each call. `service` and `name` are as in the traces. */

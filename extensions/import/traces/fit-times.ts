@@ -9,7 +9,7 @@ import { type RunObserver, type RunResult, simulate } from '../../../models/fram
 import { Copies } from '../../../models/framework/systems/calls/copies.ts'
 import { type ModelObserver, showTo } from '../../../models/framework/model/spectator.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
-import { sum } from '../calibrate/matrix.ts'
+import { sum } from '../../../analysis/statistics/matrix.ts'
 import { latencyOf } from './call-trees.ts'
 import type { Draft, EndpointDraft, ServiceDraft } from './draft.ts'
 import { nameOf, sampleOf } from './endpoints.ts'

@@ -27,7 +27,7 @@ import {
   throttledText,
   unevenText,
 } from '../../../experiments/study/imported.ts'
-import { sum } from '../calibrate/matrix.ts'
+import { sum } from '../../../analysis/statistics/matrix.ts'
 import { hasFailed } from './call-trees.ts'
 import { draftOf, type EndpointDraft, type Evidence, type ServiceDraft } from './draft.ts'
 import { endpointOf, nameOf } from './endpoints.ts'

@@ -1,7 +1,7 @@
 /* When requests were traced, and at which rate. */
 import { largest, smallest } from '../../../models/framework/values/extremes.ts'
 import { sampleQuantile } from '../../../analysis/statistics/sample-quantile.ts'
-import { sum } from '../calibrate/matrix.ts'
+import { sum } from '../../../analysis/statistics/matrix.ts'
 import type { Request } from './call-trees.ts'
 import { sampleOf } from './endpoints.ts'
 import { timeText } from './times.ts'

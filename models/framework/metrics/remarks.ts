@@ -8,7 +8,6 @@ import {
   Tally,
   TimeWeighted,
 } from '../../../engine/index.ts'
-import { getOrInsert } from '../values/maps.ts'
 import { largest } from '../values/extremes.ts'
 import { toDigits } from '../values/numbers.ts'
 import type { Remark } from './remark.ts'
@@ -21,7 +20,7 @@ export interface Account {
   readonly success: number
   /** Requests that have been open for so long that they count as failed. */
   readonly hung: number
-  /** Further ones that may hang, or be slow. */
+  /** Further requests that may hang, or be slow. */
   readonly overdue: number
   /** The longest time that a request has been open, whether or not it has ended, s. */
   readonly longest: number
@@ -47,24 +46,24 @@ interface Measured {
 }
 
 /**
- * Waits that still last at the end of a run matter beyond this fraction of those observed. Some last at the end of every
- * run: of a stable queue a handful beside thousands, which says nothing; of an unstable one a large part.
+ * Waits that still last at the end of a run matter beyond this fraction of those observed. Every run ends with some:
+ * a stable queue has a handful among thousands, and an unstable queue a large share.
  */
 export const censoredFraction = 0.05
 
 /**
  * Remarks on a run that has ended, at most one for each resource and statistic.
- * @param ofWaits what a model says of waits that still last, if it knows more than the name of each queue
+ * @param remarksOnWaits what a model says of waits that still last, if it knows more than the name of each queue
  */
 export function remarksOn(
   sim: Simulation,
-  ofWaits?: (censored: readonly Censored[]) => readonly Remark[],
+  remarksOnWaits?: (censored: readonly Censored[]) => readonly Remark[],
   accounts: readonly Account[] = [],
   measured: Measured = { warmUp: 0, horizon: sim.now, endedByItself: false },
 ): Remark[] {
   const report = sim.inspect()
-  const found = ofWaits?.(report.censored) ?? thoseThatMatter(report.censored, sim.monitors).map(stillWaits)
-  const waits = found.map((remark) => withSpared(remark, report.censored, accounts))
+  const waitRemarks = remarksOnWaits?.(report.censored) ?? notableQueues(report.censored, sim.monitors).map(stillWaits)
+  const waits = waitRemarks.map((remark) => withSpared(remark, report.censored, accounts))
   // A backlog says more than the requests that wait for it.
   const isExplained = ({ source, edges }: Account): boolean =>
     edges?.metrics.length === 0 &&
@@ -73,16 +72,16 @@ export function remarksOn(
     const spares = accounts.map(({ source }) => source).filter((source) => source !== remark.subject)
     return spares.length === 0 ? remark : { ...remark, spares }
   }
-  const ofEdges = accounts.flatMap((one) => [
-    ...(one.overdue > 0 && !isExplained(one) ? [stillOpen(one, measured)] : []),
-    ...(measured.endedByItself && one.edges?.isCarried ? [carriedOver(one)] : []),
+  const edgeRemarks = accounts.flatMap((account) => [
+    ...(account.overdue > 0 && !isExplained(account) ? [stillOpen(account, measured)] : []),
+    ...(measured.endedByItself && account.edges?.isCarried ? [carriedOver(account)] : []),
   ])
   return [
     ...byResource(report.leaks).map(leak),
     ...byResource(report.stuck).map(stuck),
     ...waits,
     ...accounts.filter(({ hung }) => hung > 0).map(hanging),
-    ...ofEdges.map(sparingOthers),
+    ...edgeRemarks.map(sparingOthers),
   ]
 }
 
@@ -92,11 +91,11 @@ const leastSuccess = 0.95
 /** Names the sources that do not wait for a backlog: no request of theirs has been open for a quarter as long as its oldest job. */
 function withSpared(remark: Remark, censored: readonly Censored[], accounts: readonly Account[]): Remark {
   if (remark.kind !== 'censored' || remark.spares !== undefined || accounts.length === 0) return remark
-  const ofSubject = censored.filter(({ statistic }) => `${statistic}.`.startsWith(`${remark.subject}.`))
-  const oldest = largest([0, ...ofSubject.map(({ longest }) => longest)])
-  const gone = accounts.filter(({ longest }) => 4 * longest < oldest)
-  const spares = gone.flatMap(({ source, success }) => (success >= leastSuccess ? source : []))
-  const abandonedBy = gone.flatMap(({ source, success }) => (success < leastSuccess ? source : []))
+  const subjectQueues = censored.filter(({ statistic }) => `${statistic}.`.startsWith(`${remark.subject}.`))
+  const oldest = largest([0, ...subjectQueues.map(({ longest }) => longest)])
+  const notWaiting = accounts.filter(({ longest }) => 4 * longest < oldest)
+  const spares = notWaiting.flatMap(({ source, success }) => (success >= leastSuccess ? source : []))
+  const abandonedBy = notWaiting.flatMap(({ source, success }) => (success < leastSuccess ? source : []))
   return { ...remark, ...(spares.length > 0 && { spares }), ...(abandonedBy.length > 0 && { abandonedBy }) }
 }
 
@@ -144,8 +143,8 @@ export const isOfWaits = (monitor: Monitor): monitor is Tally =>
  */
 function isStanding({ statistic, waiting, observed, longest }: Censored, monitors: readonly Monitor[]): boolean {
   const waits = monitors.find(({ name }) => name === statistic)
-  const ofLength = statistic.replace(/wait$/, 'queue')
-  const queue = monitors.find(({ name }) => name === ofLength)
+  const queueName = statistic.replace(/wait$/, 'queue')
+  const queue = monitors.find(({ name }) => name === queueName)
   if (!(waits instanceof Tally && queue instanceof TimeWeighted)) return false
   const keepsLength = 2 * queue.min > waiting && waiting - queue.mean < Math.sqrt(queue.mean)
   return keepsLength && observed > 5 * waiting && longest <= waits.max
@@ -153,22 +152,21 @@ function isStanding({ statistic, waiting, observed, longest }: Censored, monitor
 
 /**
  * The queues whose unfinished waits matter. The length of a stable queue has a geometric tail, so the longest of many grows with the
- * logarithm of their number. Beyond ten queues, one has to be longer than that, unless it is stuck or all together matter.
+ * logarithm of their number. Among more than ten queues, a queue must exceed that length, unless it is stuck or all together matter.
  */
-function thoseThatMatter(censored: readonly Censored[], monitors: readonly Monitor[]): Censored[] {
-  const found = censored.filter((one) => waitsMatter(one) && !isStanding(one, monitors))
-  const queues = found.length === 0 ? [] : monitors.filter(isOfWaits)
-  const all = censored.reduce((sum, { waiting }) => sum + waiting, 0)
-  if (queues.length <= 10 || all > censoredFraction * queues.reduce((sum, { count }) => sum + count, 0)) return found
-  const byChance = (1 + all / queues.length) * (5 + math.ln(queues.length))
-  return found.filter(({ waiting, observed }) => waiting > Math.min(byChance, observed))
+function notableQueues(censored: readonly Censored[], monitors: readonly Monitor[]): Censored[] {
+  const candidates = censored.filter((queue) => waitsMatter(queue) && !isStanding(queue, monitors))
+  const queues = candidates.length === 0 ? [] : monitors.filter(isOfWaits)
+  const allWaiting = censored.reduce((sum, { waiting }) => sum + waiting, 0)
+  if (queues.length <= 10 || allWaiting > censoredFraction * queues.reduce((sum, { count }) => sum + count, 0))
+    return candidates
+  const byChance = (1 + allWaiting / queues.length) * (5 + math.ln(queues.length))
+  return candidates.filter(({ waiting, observed }) => waiting > Math.min(byChance, observed))
 }
 
-/** Who holds servers of each resource, in the order of the report. */
-function byResource<T extends Stuck>(all: readonly T[]): T[][] {
-  const groups = new Map<string, T[]>()
-  for (const each of all) getOrInsert(groups, each.resource, () => []).push(each)
-  return [...groups.values()]
+/** The holders of each resource, in the order of the report. */
+function byResource<T extends Stuck>(holders: readonly T[]): T[][] {
+  return [...Map.groupBy(holders, ({ resource }) => resource).values()]
 }
 
 function leak(holders: readonly Leak[]): Remark {
@@ -184,8 +182,8 @@ function stuck(holders: readonly Stuck[]): Remark {
 }
 
 function units(holders: readonly Stuck[]): string {
-  const all = holders.reduce((sum, each) => sum + each.units, 0)
-  return all === 1 ? '1 unit' : `${all} units`
+  const count = holders.reduce((sum, holder) => sum + holder.units, 0)
+  return count === 1 ? '1 unit' : `${count} units`
 }
 
 /** Whether so many still wait that the mean is too low. */

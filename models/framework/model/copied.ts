@@ -1,4 +1,4 @@
-/** What a copy of a bundled model inherits. Once its code differs, that is used only as far as its user has confirmed it. */
+/** What a copy of a bundled model inherits. Once the copy's code differs, it keeps only what its user has confirmed. */
 import type { Model } from './declaration.ts'
 import type { Remark } from '../metrics/remarks.ts'
 
@@ -6,8 +6,8 @@ import type { Remark } from '../metrics/remarks.ts'
 const declared = Symbol.for('meanwhile.declared')
 
 /**
- * Removes from a model what is not confirmed. `defineModel` cannot tell whether the code has changed, and so assumes it.
- * The loader of files can, and then calls `withInherited`.
+ * Removes from a model what is not confirmed. `defineModel` cannot tell whether the code has changed, and so assumes a change.
+ * The loader of files can tell, and then calls `withInherited`.
  */
 export function removeUnconfirmed(model: Model): void {
   const { unconfirmed = [] } = model.copied ?? {}
@@ -16,9 +16,9 @@ export function removeUnconfirmed(model: Model): void {
   if (unconfirmed.includes('theory'))
     for (const key of ['theory', 'always', 'controls']) Reflect.deleteProperty(model, key)
   if (!unconfirmed.includes('load') || model.laws === undefined) return
-  // These follow from the service times, the arrivals and the time-outs of the original.
-  const ofLoad = ['load', 'saturates', 'queues', 'jobTimes', 'slow', 'utilisation', 'flow', 'independent', 'patience']
-  Reflect.set(model, 'laws', Object.fromEntries(Object.entries(model.laws).filter(([law]) => !ofLoad.includes(law))))
+  // These operational laws follow from the service times, the arrivals and the time-outs of the original.
+  const loadLaws = ['load', 'saturates', 'queues', 'jobTimes', 'slow', 'utilisation', 'flow', 'independent', 'patience']
+  Reflect.set(model, 'laws', Object.fromEntries(Object.entries(model.laws).filter(([law]) => !loadLaws.includes(law))))
 }
 
 /** Whether a remark of a run holds for its model. A `risk` comes from a formula. */

@@ -25,8 +25,8 @@ export type Resolved<P extends Parameters> = { readonly [K in keyof P]: P[K] ext
 export type AddedParameters<P extends Parameters> = { readonly [K in keyof P]?: PlainValue }
 
 /**
- * The responses of one run by metric; undefined or NaN where the run has none (nobody arrived). That of a metric with a
- * `quantile` is the `Quantiles` that its observations were recorded in.
+ * The responses of one run by metric; undefined or NaN where the run has none (nobody arrived). The response of a metric
+ * with a `quantile` is the `Quantiles` that its observations were recorded in.
  */
 export type Responses<M extends Metrics> = { readonly [K in keyof M]: number | Quantiles | undefined }
 
@@ -71,7 +71,7 @@ export type WithOperations<M extends Metrics, O extends Operations, Role extends
   : M & ProtocolMetrics<O, Role>
 
 /** The keys of a model that name its metrics. */
-type OfMetrics = 'seenByClients' | 'theory' | 'always' | 'controls' | 'laws' | 'signs'
+type KeysNamingMetrics = 'seenByClients' | 'theory' | 'always' | 'controls' | 'laws' | 'signs'
 
 /** A `ModelDeclaration` that may have operations. It then needs no `metrics` of its own, and `build` need return nothing. */
 export type DeclarationWithOperations<
@@ -80,8 +80,8 @@ export type DeclarationWithOperations<
   O extends Operations,
   Role extends string,
   Optional,
-> = Omit<ModelDeclaration<P, M, Role, Optional>, 'metrics' | 'operations' | 'build' | OfMetrics> &
-  NoInfer<Pick<Model<P, WithOperations<M, O, Role>>, OfMetrics>> & {
+> = Omit<ModelDeclaration<P, M, Role, Optional>, 'metrics' | 'operations' | 'build' | KeysNamingMetrics> &
+  NoInfer<Pick<Model<P, WithOperations<M, O, Role>>, KeysNamingMetrics>> & {
     /** See `Model.metrics`. */
     readonly metrics?: M
     /** See `Model.operations`. */
@@ -116,7 +116,7 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
   }
   readonly parameters: P
   /**
-   * Parameters that the model has gained since results of it were stored, each with the value under which it does what it did without.
+   * Parameters that the model has gained since results of it were stored, each with the value at which the model behaves as before.
    * At that value a parameter is no part of an id, so that runs keep the ids that they had before; the default may be another value.
    */
   readonly added?: AddedParameters<P>
@@ -144,7 +144,7 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
   /** Fractions that are exactly 0, or 1, in every run with these parameters, and so need no confidence bound. */
   always?(p: Resolved<P>): { readonly [K in keyof M]?: 0 | 1 }
   /**
-   * Metrics with a closed form that follows from what comes in alone, such as the utilisation of an open queue, so that it holds for runs of any
+   * Metrics with a closed form that follows from the arrivals alone, such as the utilisation of an open queue, so that it holds for runs of any
    * length after the warm-up: a study may correct the means of other metrics by them (control variates).
    */
   readonly controls?: readonly (keyof M & string)[]

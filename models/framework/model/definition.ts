@@ -89,22 +89,22 @@ export function defineModel<
 >(declared: DeclarationWithOperations<P, M, O, Role, Optional>): Model<P, WithOperations<M, O, Role>> {
   // The nodes of a protocol bring metrics of their own.
   const isProtocol = declared.operations !== undefined || mayHaveNodes(declared as unknown as Model)
-  const plain = (isProtocol ? { ...declared, metrics: declared.metrics ?? {} } : declared) as unknown as Model
-  const missing = (['parameters', 'metrics', 'run'] as const).filter((key) => plain[key] === undefined)
+  const declaration = (isProtocol ? { ...declared, metrics: declared.metrics ?? {} } : declared) as unknown as Model
+  const missing = (['parameters', 'metrics', 'run'] as const).filter((key) => declaration[key] === undefined)
   if (missing.length > 0) {
-    const others = keyProblems('the model', plain, ofModel)
-    throw new DefinitionError(plain.name, [
+    const otherProblems = keyProblems('the model', declaration, ofModel)
+    throw new DefinitionError(declaration.name, [
       ...missing.map((key) => `"${key}" is missing. Write ${key}: { ${examples[key]} }.`),
-      ...others,
+      ...otherProblems,
     ])
   }
-  const malformed = [...formProblems(plain)]
-  if (malformed.length > 0) throw new DefinitionError(plain.name, malformed)
-  const ofNetwork = [...networkDeclarationProblems(plain)]
-  const model = ofNetwork.length > 0 ? plain : withNetwork(plain)
+  const malformed = [...formProblems(declaration)]
+  if (malformed.length > 0) throw new DefinitionError(declaration.name, malformed)
+  const networkProblems = [...networkDeclarationProblems(declaration)]
+  const model = networkProblems.length > 0 ? declaration : withNetwork(declaration)
   const { build } = model
   const problems = [
-    ...ofNetwork,
+    ...networkProblems,
     ...unknownKeys(model),
     ...nameProblems(model),
     ...parameterProblems(model.parameters),
@@ -118,18 +118,18 @@ export function defineModel<
   if (wrongRun !== undefined) problems.push(`run: ${wrongRun}`)
   if (problems.length > 0) throw new DefinitionError(model.name, problems)
   Reflect.set(model, 'run', inBaseUnits(declared.run))
-  const example = `return () => ({ ${Object.keys(plain.metrics).slice(0, 2).join(', ')} })`
-  // Whoever calls `build` gets responses, whatever they are read from.
+  const example = `return () => ({ ${Object.keys(declaration.metrics).slice(0, 2).join(', ')} })`
+  // A model may return statistics; the callers of `build` always get responses.
   Reflect.set(model, 'build', (sim: Simulation, p: Resolved<Parameters>) => {
-    const read = build.call(model, sim, p)
-    if (typeof read === 'object' && Symbol.toStringTag in Object(read))
+    const readMetrics = build.call(model, sim, p)
+    if (typeof readMetrics === 'object' && Symbol.toStringTag in Object(readMetrics))
       throw new Error('build cannot wait: remove its * or async, and wait in a function* that sim.spawn starts.')
-    if (typeof read !== 'function')
+    if (typeof readMetrics !== 'function')
       throw new Error(`build must end with a function that gives the metrics: ${example}.`)
     let unended: Remark[] = []
     onRunEnd(sim, { remarks: () => unended })
     return () => {
-      const observed = read() as Record<string, Observed> | undefined
+      const observed = readMetrics() as Record<string, Observed> | undefined
       if (observed === undefined)
         throw new Error(`the function that build returns gives nothing. Put its object in parentheses: ${example}.`)
       if (Array.isArray(observed)) throw new Error(`the metrics are returned by name, not in a list: ${example}.`)
@@ -188,18 +188,18 @@ function* parameterProblems(parameters: Parameters): Generator<string> {
     yield* columnProblems(name, where, parameter.doc)
     const unitless = ['boolean', 'choice', 'faults', 'file', 'weights', 'text'].includes(parameter.kind)
     if (!unitless) yield* unitProblems(where, parameter.unit)
-    const usual = caught(ValueProblem, () => parameter.parse(parameter.default))
-    const isLaw = parameter.kind === 'real' && /^[a-z]+\(/.test(String(parameter.default))
-    if (usual instanceof ValueProblem)
-      yield `${where}${placeText(usual.at)}: its default is not acceptable: ${usual.message}.${isLaw ? ' For a distribution, declare it with times(...).' : ''}`
+    const parsedDefault = caught(ValueProblem, () => parameter.parse(parameter.default))
+    const isDistribution = parameter.kind === 'real' && /^[a-z]+\(/.test(String(parameter.default))
+    if (parsedDefault instanceof ValueProblem)
+      yield `${where}${placeText(parsedDefault.at)}: its default is not acceptable: ${parsedDefault.message}.${isDistribution ? ' For a distribution, declare it with times(...).' : ''}`
   }
 }
 
 function addedProblems({ parameters, added = {} }: Model): string[] {
   return Object.entries(added).flatMap(([name, value]) => {
     if (!Object.hasOwn(parameters, name)) return [`added "${name}": there is no parameter of this name.`]
-    const read = caught(ValueProblem, () => parameters[name]!.parse(value))
-    return read instanceof ValueProblem ? [`added "${name}" is ${read.message}.`] : []
+    const parsed = caught(ValueProblem, () => parameters[name]!.parse(value))
+    return parsed instanceof ValueProblem ? [`added "${name}" is ${parsed.message}.`] : []
   })
 }
 
@@ -233,7 +233,7 @@ function* metricProblems({
 
 function* estimateProblems(where: string, metric: Metric, metrics: Metrics): Generator<string> {
   const { quantile, proportion, ratio, best, kind, unit, pooledWith, min = -Infinity, max = Infinity } = metric
-  if ([quantile, proportion, ratio].filter((given) => given !== undefined).length > 1)
+  if ([quantile, proportion, ratio].filter((method) => method !== undefined).length > 1)
     yield `${where}: quantile, proportion and ratio exclude one another.`
   if (quantile !== undefined && !(quantile > 0 && quantile < 1))
     yield `${where}: quantile is ${quantile}; expected a number between 0 and 1, such as 0.99.`

@@ -11,11 +11,12 @@ import type { RunOfStudy } from './run.ts'
 
 /** For each parameter, the finest value in any of the details. The choices of a parameter go from coarse to fine. */
 export function finest({ parameters }: Model, details: readonly (Detail | undefined)[]): Detail | undefined {
-  const found: Record<string, Refinement> = {}
+  const finestDetail: Record<string, Refinement> = {}
   const rank = (name: string, { value }: Refinement): number => parameters[name]?.choices.indexOf(value) ?? -1
-  for (const [name, one] of details.flatMap((detail) => Object.entries(detail ?? {})))
-    if (found[name] === undefined || rank(name, one) > rank(name, found[name])) found[name] = one
-  return Object.keys(found).length === 0 ? undefined : found
+  for (const [name, refinement] of details.flatMap((detail) => Object.entries(detail ?? {})))
+    if (finestDetail[name] === undefined || rank(name, refinement) > rank(name, finestDetail[name]))
+      finestDetail[name] = refinement
+  return Object.keys(finestDetail).length === 0 ? undefined : finestDetail
 }
 
 /**
@@ -26,7 +27,7 @@ export function detailAt(model: Model, p: Resolution['resolved'], asked: Detail 
   const chosen = Object.entries(model.chooses?.(p) ?? {}).filter(([name]) => p[name] === 'auto')
   return finest(
     model,
-    chosen.flatMap(([name, own]) => [own && { [name]: own }, asked[name] && { [name]: asked[name] }]),
+    chosen.flatMap(([name, needed]) => [needed && { [name]: needed }, asked[name] && { [name]: asked[name] }]),
   )
 }
 
@@ -38,7 +39,7 @@ export function resolveRun(model: Model, run: RunOfStudy): Resolution & { readon
 }
 
 /**
- * Does a run, and repeats it for as long as it asks for a finer level where the user has left that to `auto`.
+ * Executes a run, and repeats it while it asks for a finer level of detail that the user has left to `auto`.
  * @param why says why this attempt has a finer level than the last
  * @throws what an attempt throws, with the reason for its level
  */

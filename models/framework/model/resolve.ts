@@ -44,10 +44,10 @@ export class ParameterError extends Error {
  */
 export function resolveParameters<P extends Parameters, M extends Metrics>(
   model: Model<P, M>,
-  given: Readonly<Record<string, unknown>>,
+  inputs: Readonly<Record<string, unknown>>,
 ): { values: Record<string, PlainValue>; resolved: Resolved<P> } {
   const names = Object.keys(model.parameters)
-  const unknown = Object.keys(given).find((name) => !Object.hasOwn(model.parameters, name))
+  const unknown = Object.keys(inputs).find((name) => !Object.hasOwn(model.parameters, name))
   if (unknown !== undefined)
     throw new ParameterError(
       `Model "${model.name}" has no parameter "${unknown}".${toAddToBox(model.system, unknown)}${whatItHas(unknown, names)}.`,
@@ -56,8 +56,8 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
   const resolved: Record<string, unknown> = {}
   for (const name of names) {
     const parameter = model.parameters[name]!
-    const isGiven = Object.hasOwn(given, name) && parameter.isDerived !== true
-    const input = isGiven ? given[name] : defaultOf(model.parameters, name, given)
+    const isGiven = Object.hasOwn(inputs, name) && parameter.isDerived !== true
+    const input = isGiven ? inputs[name] : defaultOf(model.parameters, name, inputs)
     const value = caught(ValueProblem, () => parameter.parse(input))
     if (value instanceof ValueProblem) {
       const reason = `parameter "${name}"${refusal(input, value)}.`
@@ -78,8 +78,8 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
   for (const [name, value] of Object.entries(changes)) resolveInto(resolved, name, model.parameters[name]!, value)
   // The mapped type cannot be built up name by name; every name of P was just set by the parameter that types it.
   const complete = resolved as Resolved<P>
-  const ofOne = names.map((name) => model.parameters[name]!.problem?.(resolved[name], name))
-  const problem = ofOne.find((one) => one !== undefined) ?? model.check?.(complete)
+  const singleProblems = names.map((name) => model.parameters[name]!.problem?.(resolved[name], name))
+  const problem = singleProblems.find((text) => text !== undefined) ?? model.check?.(complete)
   if (problem !== undefined) {
     // Many defaults would bury the message.
     const hasFew = model.system === undefined && names.length <= 12
@@ -95,15 +95,15 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
   return { values, resolved: complete }
 }
 
-/** @param known the resolved value, if it can be shared */
+/** @param shared the resolved value, if it can be shared */
 function resolveInto(
   resolved: Record<string, unknown>,
   name: string,
   parameter: Parameter,
   value: PlainValue,
-  known?: unknown,
+  shared?: unknown,
 ): void {
-  resolved[name] = known ?? parameter.resolve(value)
+  resolved[name] = shared ?? parameter.resolve(value)
   const varying = parameter.varying?.(value)
   if (varying !== undefined) resolved[varyingKey(name)] = varying
 }
@@ -113,7 +113,7 @@ const lastResolved = new WeakMap<object, { readonly point: object; readonly reso
 
 /**
  * The resolved parameters of a design point, for formulas, checks and diagnoses. Consecutive callers share it, so neither the
- * point nor the result may be changed. A run gets its own from `resolveAgain`.
+ * point nor the result may be changed. A run gets a copy from `resolveAgain`.
  */
 export function resolvedPoint<P extends Parameters, M extends Metrics>(
   model: Model<P, M>,
@@ -132,11 +132,11 @@ export function withFieldsApplied(model: Model, values: ParameterValues): Parame
 
 /**
  * Refuses a parameter that a network replaces, even if it is given its default. A whole design point names them all, and passes.
- * @param values those of the run
+ * @param values the values of the run
  */
-export function refuseReplaced(model: Model, given: object, values: Readonly<Record<string, unknown>>): void {
-  const replaced = Object.entries(model.network?.replaces ?? {}).find(([name]) => Object.hasOwn(given, name))
-  if (replaced === undefined || !hasNetwork(values) || Object.keys(model.parameters).every((name) => name in given))
+export function refuseReplaced(model: Model, inputs: object, values: Readonly<Record<string, unknown>>): void {
+  const replaced = Object.entries(model.network?.replaces ?? {}).find(([name]) => Object.hasOwn(inputs, name))
+  if (replaced === undefined || !hasNetwork(values) || Object.keys(model.parameters).every((name) => name in inputs))
     return
   const reason = replacedBy(...replaced)
   throw new ParameterError(`Model "${model.name}": ${reason}`, { reason })
@@ -157,13 +157,15 @@ export function describeParameters(
   model: Pick<Model, 'parameters' | 'network'>,
   values: Readonly<Record<string, PlainValue>>,
 ): string {
-  const all = Object.entries(values).filter(
+  const entries = Object.entries(values).filter(
     ([name, value]) => !isOfNetwork(model, name) || value !== defaultOf(model.parameters, name, values),
   )
-  const described = all
+  const described = entries
     .slice(0, mostDescribed)
     .map(([name, value]) => `${name}=${model.parameters[name]!.format(value)}`)
-  return [...described, ...(all.length > mostDescribed ? [`${all.length - mostDescribed} more`] : [])].join(', ')
+  return [...described, ...(entries.length > mostDescribed ? [`${entries.length - mostDescribed} more`] : [])].join(
+    ', ',
+  )
 }
 
 // The replications of a design point follow each other, and a system has dozens of parameters for each part. Reading and checking
@@ -175,18 +177,18 @@ export interface Resolution {
 }
 
 /** A parameter at a design point. */
-interface Checked {
+interface CheckedParameter {
   readonly name: string
   readonly parameter: Parameter
   readonly value: PlainValue
-  /** The same as its fields make it. */
+  /** Its value after the fields of a study have changed it. */
   readonly applied: PlainValue
   /** Its resolved value, if that is a primitive or frozen. */
   readonly shared: unknown
 }
 
 /** The design point at which each model was last resolved. */
-const latest = new WeakMap<Model, { readonly values: ParameterValues; readonly checked: readonly Checked[] }>()
+const latest = new WeakMap<Model, { readonly values: ParameterValues; readonly checked: readonly CheckedParameter[] }>()
 /** The design point that some parameters, plain or resolved, stand for. */
 const points = new WeakMap<object, ParameterValues>()
 
@@ -194,8 +196,8 @@ const points = new WeakMap<object, ParameterValues>()
  * Like `resolveParameters`, but does not read and check again the canonical values of the model's last design point.
  * What a model could change in `resolved` is always new.
  */
-export function resolveAgain(model: Model, given: Readonly<Record<string, unknown>>): Resolution {
-  const { values, resolved: built } = fromLatest(model, given) ?? anew(model, given)
+export function resolveAgain(model: Model, inputs: Readonly<Record<string, unknown>>): Resolution {
+  const { values, resolved: built } = resolveFromLatest(model, inputs) ?? resolveAndRemember(model, inputs)
   // V8 keeps an object that has grown key by key as a hash table, which is slow to read in every event. Its copy has
   // plain fields. A spread would change their hidden class after some runs, and V8 would compile the model again.
   // The parts of a system copy their own parameters.
@@ -204,8 +206,8 @@ export function resolveAgain(model: Model, given: Readonly<Record<string, unknow
   return { values, resolved }
 }
 
-function anew(model: Model, given: Readonly<Record<string, unknown>>): Resolution {
-  const { values, resolved } = resolveParameters(model, given)
+function resolveAndRemember(model: Model, inputs: Readonly<Record<string, unknown>>): Resolution {
+  const { values, resolved } = resolveParameters(model, inputs)
   const applied = withFieldsApplied(model, values)
   const checked = Object.keys(values).map((name) => {
     const shared = Object.isFrozen(resolved[name]) ? resolved[name] : undefined
@@ -216,10 +218,10 @@ function anew(model: Model, given: Readonly<Record<string, unknown>>): Resolutio
   return { values, resolved }
 }
 
-function fromLatest(model: Model, given: Readonly<Record<string, unknown>>): Resolution | undefined {
+function resolveFromLatest(model: Model, inputs: Readonly<Record<string, unknown>>): Resolution | undefined {
   const last = latest.get(model)
-  if (last === undefined || last.checked.some(({ name, value }) => given[name] !== value)) return undefined
-  if (Object.keys(given).length !== last.checked.length) return undefined
+  if (last === undefined || last.checked.some(({ name, value }) => inputs[name] !== value)) return undefined
+  if (Object.keys(inputs).length !== last.checked.length) return undefined
   const resolved: Record<string, unknown> = {}
   for (const { name, parameter, applied, shared } of last.checked)
     resolveInto(resolved, name, parameter, applied, shared)

@@ -2,7 +2,7 @@ import { define, type Parameter, type PlainValue } from '../parameters/parameter
 import { parseQuantity } from '../values/quantity.ts'
 import { caught, ValueProblem } from '../values/value-problem.ts'
 import type { BackoffSettings } from './backoff.ts'
-import { toDigits } from '../values/numbers.ts'
+import { percentText } from '../values/numbers.ts'
 
 const names = ['none', 'full', 'equal', 'decorrelated']
 const expects = `one of ${names.join(', ')}, or a fraction up to 100%, such as 20%, or -25% for jitter that only shortens the delay`
@@ -13,7 +13,7 @@ function parse(input: unknown): string {
   if (typeof input === 'string' && names.includes(input)) return input
   const share = typeof input === 'string' ? caught(ValueProblem, () => parseQuantity(input, '1')) : input
   if (typeof share !== 'number' || !(share >= -1 && share <= 1)) throw new ValueProblem(input, expects)
-  return share === 0 ? 'none' : `${toDigits(100 * share, 12)}%`
+  return share === 0 ? 'none' : percentText(share)
 }
 
 const resolve = (value: PlainValue): BackoffSettings['jitter'] =>

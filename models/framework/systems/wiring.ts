@@ -24,13 +24,13 @@ import { copiesOf, isService, ownValues, type SystemPart, valuesByClass } from '
 interface Caller {
   readonly host: Host | undefined
   /** Its copies of the parts with `copies: per-caller`, by their names. */
-  readonly own: Map<string, Service>
+  readonly perCallerCopies: Map<string, Service>
 }
 
 /**
- * Makes the parts of one run, each after those that it calls or refers to.
+ * Makes the parts of one run, each after the parts that it calls or refers to.
  * @param placements present on a network
- * @returns them by name, in that order
+ * @returns the parts by name, in that order
  */
 export function wire(
   sim: Simulation,
@@ -38,38 +38,39 @@ export function wire(
   p: Values,
   placements?: Placements,
 ): ReadonlyMap<string, PartInstance | Copies> {
-  const described = new Map(parts.map((part) => [part.name, part]))
-  const made = new Map<string, PartInstance | Copies>()
+  const partsByName = new Map(parts.map((part) => [part.name, part]))
+  const instances = new Map<string, PartInstance | Copies>()
   const begun = new Set<string>()
   /** For each part with `copies: per-caller`: makes the copy of a caller on a host. */
-  const addFor = new Map<string, (host: Host | undefined) => Service>()
+  const copyMakers = new Map<string, (host: Host | undefined) => Service>()
   /** For each box of code with copies: the one service that all its callers share. */
   const clusters = new Map<string, Service>()
   /** Makes the copies that a cycle of calls has put off. */
-  const putOff: (() => void)[] = []
+  const deferredCopies: (() => void)[] = []
 
   const copying = spectatorOf(sim)?.copying
   const pulled = parts.filter((part) => isPulled(part, p))
   const queuesOf = (name: string): SystemPart[] => pulled.filter(({ puller }) => puller!.part === name)
 
-  /** The parts that have yet to be made before this one. */
+  /** The parts that have yet to be made before a part. */
   function* missingFor({ name, given, kind, calls }: SystemPart): Generator<string, void> {
     begun.add(name)
     for (const { to } of calls) if (!begun.has(to)) yield to
     const referred = Object.keys(kind.refersTo ?? {}).map((word) => String(given[word]))
-    for (const other of [...referred, ...queuesOf(name).map((queue) => queue.name)]) if (!made.has(other)) yield other
+    for (const other of [...referred, ...queuesOf(name).map((queue) => queue.name)])
+      if (!instances.has(other)) yield other
   }
 
-  /** Depth first, with a stack of its own: that of JavaScript is too small for a chain of some thousand parts. */
+  /** Depth first, with an explicit stack: the call stack is too small for a chain of some thousand parts. */
   function makeFrom(first: SystemPart): void {
     const stack = [{ part: first, missing: missingFor(first) }]
     while (stack.length > 0) {
       const { part, missing } = stack.at(-1)!
       const { done, value } = missing.next()
       if (done) {
-        made.set(part.name, make(part))
+        instances.set(part.name, make(part))
         stack.pop()
-      } else stack.push({ part: described.get(value)!, missing: missingFor(described.get(value)!) })
+      } else stack.push({ part: partsByName.get(value)!, missing: missingFor(partsByName.get(value)!) })
     }
   }
 
@@ -77,17 +78,19 @@ export function wire(
     const { name, given, kind, calls, isPerCaller } = part
     if (isPerCaller) perCallerParts(sim).add(name)
     const entrances = new Map<string, Service>()
-    const hasOwn = calls.some(({ to }) => described.get(to)!.isPerCaller)
-    const differs = hasOwn || (placements !== undefined && part.isRole)
-    const shared = differs ? undefined : connections(part, entrances, { host: undefined, own: new Map() })
-    const others = Object.keys(kind.refersTo ?? {}).map((word) => [word, made.get(String(given[word]))!] as const)
+    const callsPerCallerPart = calls.some(({ to }) => partsByName.get(to)!.isPerCaller)
+    const differsByCopy = callsPerCallerPart || (placements !== undefined && part.isRole)
+    const shared = differsByCopy
+      ? undefined
+      : connections(part, entrances, { host: undefined, perCallerCopies: new Map() })
+    const others = Object.keys(kind.refersTo ?? {}).map((word) => [word, instances.get(String(given[word]))!] as const)
     const queues = queuesOf(name)
     const options = Object.assign(ownValues(part, p), {
       name,
       ...shared,
       together: given.together,
       others: Object.fromEntries(others),
-      ...(queues.length > 0 && { queues: queues.flatMap((queue) => instancesOf(made.get(queue.name)!)) }),
+      ...(queues.length > 0 && { queues: queues.flatMap((queue) => instancesOf(instances.get(queue.name)!)) }),
       ...(part.classes.length > 0 && { classes: part.classes, byClass: valuesByClass(part, p) }),
       ...(kind.isCalled === false && given.copies !== undefined && { isCopy: true }),
     })
@@ -95,32 +98,32 @@ export function wire(
     let hostOfCaller: Host | undefined
     const place = (copy: object, present: () => readonly Service[]): PartInstance => {
       const host = placements && (placements.hostFor(part, present()) ?? hostOfCaller ?? placements.onlyHostOf(part))
-      const caller: Caller = { host, own: new Map() }
-      const all = Object.assign({}, options, differs && connections(part, entrances, caller), copy)
+      const caller: Caller = { host, perCallerCopies: new Map() }
+      const copyOptions = Object.assign({}, options, differsByCopy && connections(part, entrances, caller), copy)
       const site = part.isRole ? host?.site : undefined
-      const one =
+      const instance =
         part.zones.length === 0 && site === undefined
-          ? audited(kind.make(sim, all))
+          ? audited(kind.make(sim, copyOptions))
           : placeCopy(sim, part, site ?? present(), p, (placement) =>
-              audited(kind.make(sim, { ...all, ...(isService(kind) && { placement }) })),
+              audited(kind.make(sim, { ...copyOptions, ...(isService(kind) && { placement }) })),
             )
-      if (host !== undefined) placements!.settle(part, one, host)
-      if (hasOwn) restartWith(one as PartInstance & Called, caller.own)
-      return one
+      if (host !== undefined) placements!.settle(part, instance, host)
+      if (callsPerCallerPart) restartWith(instance as PartInstance & Called, caller.perCallerCopies)
+      return instance
     }
     if (given.copies === undefined && !isPerCaller) return place({}, () => [])
-    const all: Copies = new Copies(name, (copy) => {
+    const copies: Copies = new Copies(name, (copy) => {
       const only = given.only?.[Number(copy.slice(name.length + 1))]
       const implied = only && impliedBy(only, part, options)
-      return place({ ...implied, ...only, name: copy }, () => all.members) as PartInstance & Service
+      return place({ ...implied, ...only, name: copy }, () => copies.members) as PartInstance & Service
     })
-    if (isPerCaller) addFor.set(name, (host) => ((hostOfCaller = host), all.add()))
+    if (isPerCaller) copyMakers.set(name, (host) => ((hostOfCaller = host), copies.add()))
     else
       for (let i = 0, count = copiesOf(name, p); i < count; i++) {
         copying?.(name, i, count)
-        all.add()
+        copies.add()
       }
-    return all
+    return copies
   }
 
   /**
@@ -135,11 +138,13 @@ export function wire(
     const { name, given, kind } = part
     const chooses = kind.calls === 'choice'
     const find = (called: string): Service => {
-      const { entrance } = described.get(called)!.kind
+      const { entrance } = partsByName.get(called)!.kind
       // A part that chooses among the copies of a single service needs no entrance.
       if (entrance === undefined || (chooses && typeof given.calls === 'string'))
-        return chooses ? reach(called, caller) : asOne(called, caller)
-      return getOrInsert(entrances, called, () => reach(called, caller, (all) => entrance(sim, name, all as Copies)))
+        return chooses ? reach(called, caller) : asOneService(called, caller)
+      return getOrInsert(entrances, called, () =>
+        reach(called, caller, (copies) => entrance(sim, name, copies as Copies)),
+      )
     }
     const connect: ClientConnections['connect'] = (client) => {
       const clients = new Map<string, Service>()
@@ -161,10 +166,10 @@ export function wire(
   }
 
   /** The part of this name for a caller that does not choose: the copies of a box of code take its calls in turn. */
-  function asOne(name: string, caller: Caller): Service {
-    const { kind, given } = described.get(name)!
+  function asOneService(name: string, caller: Caller): Service {
+    const { kind, given } = partsByName.get(name)!
     if (!isCodeKind(kind.name) || given.copies === undefined) return reach(name, caller)
-    return getOrInsert(clusters, name, () => inTurn(name, () => made.get(name) as Copies))
+    return getOrInsert(clusters, name, () => inTurn(name, () => instances.get(name) as Copies))
   }
 
   /**
@@ -173,39 +178,39 @@ export function wire(
    */
   function reach(name: string, caller: Caller, client = (called: Service | Copies) => called as Service): Service {
     let service: Service | undefined
-    const { isPerCaller } = described.get(name)!
+    const { isPerCaller } = partsByName.get(name)!
     const called = (): Service | Copies =>
       isPerCaller
-        ? getOrInsert(caller.own, name, () => addFor.get(name)!(caller.host))
-        : (made.get(name) as Service | Copies)
-    const later = (): Service => (service ??= client(called()))
-    if (made.has(name)) return later()
-    if (isPerCaller) putOff.push(later)
+        ? getOrInsert(caller.perCallerCopies, name, () => copyMakers.get(name)!(caller.host))
+        : (instances.get(name) as Service | Copies)
+    const getService = (): Service => (service ??= client(called()))
+    if (instances.has(name)) return getService()
+    if (isPerCaller) deferredCopies.push(getService)
     return {
       name,
       get inside() {
-        return later().inside
+        return getService().inside
       },
-      call: (job) => later().call(job),
+      call: (job) => getService().call(job),
     }
   }
 
-  for (const part of parts) if (!made.has(part.name)) makeFrom(part)
-  for (const finish of putOff) finish()
-  return made
+  for (const part of parts) if (!instances.has(part.name)) makeFrom(part)
+  for (const finish of deferredCopies) finish()
+  return instances
 }
 
 /**
- * The values of one copy that follow from those under `only`.
+ * The values of one copy that follow from the values under `only`.
  * @param usual the values of the other copies
  */
 function impliedBy(only: Values, { given, kind: { parameters } }: SystemPart, usual: Values): Values {
   const implied: Record<string, unknown> = {}
-  for (const [key, one] of Object.entries(parameters)) {
-    if (one.inherits !== undefined && one.inherits in only) implied[key] = only[one.inherits]
+  for (const [key, parameter] of Object.entries(parameters)) {
+    if (parameter.inherits !== undefined && parameter.inherits in only) implied[key] = only[parameter.inherits]
     // A discipline implies whether jobs are preempted, unless the part says so itself.
-    const follows = only['discipline'] !== undefined && one.defaultBy?.[0]?.name === 'discipline'
-    if (follows && given[key] === undefined && usual[key] === one.resolve(defaultOf(parameters, key, usual)))
+    const follows = only['discipline'] !== undefined && parameter.defaultBy?.[0]?.name === 'discipline'
+    if (follows && given[key] === undefined && usual[key] === parameter.resolve(defaultOf(parameters, key, usual)))
       implied[key] = defaultOf(parameters, key, only)
   }
   return implied
@@ -247,21 +252,21 @@ export function endsByItself(parts: readonly SystemPart[], p: Values): boolean {
 
 /** How many sources a system has, and how many of them stop by themselves. */
 export function countSources(parts: readonly SystemPart[], p: Values): { sources: number; finiteSources: number } {
-  const all = sourcesOf(parts)
-  const finite = all.filter((part) => part.kind.stops?.(ownValues(part, p)) === true)
-  return { sources: all.length, finiteSources: finite.length }
+  const sources = sourcesOf(parts)
+  const finite = sources.filter((part) => part.kind.stops?.(ownValues(part, p)) === true)
+  return { sources: sources.length, finiteSources: finite.length }
 }
 
 /** Ends the run when the last clients have stopped, whatever timers the other parts have set. */
 export function stopWhenDone(
   sim: Simulation,
   parts: readonly SystemPart[],
-  made: ReadonlyMap<string, PartInstance | Copies>,
+  instances: ReadonlyMap<string, PartInstance | Copies>,
 ): void {
-  const sources = sourcesOf(parts).flatMap(({ name }) => instancesOf(made.get(name)!))
-  let left = sources.length
+  const sources = sourcesOf(parts).flatMap(({ name }) => instancesOf(instances.get(name)!))
+  let running = sources.length
   for (const source of sources)
     source.onDone = () => {
-      if (--left === 0) sim.stop()
+      if (--running === 0) sim.stop()
     }
 }

@@ -1,6 +1,7 @@
 import { type ChurnFault, type Fault, type Law, math } from '../../../engine/index.ts'
 import { failures, type SlowTime } from '../../framework/run-length/slow-times.ts'
 import { shareUp } from '../../algorithms/formulas/availability.ts'
+import { meanTime } from '../../framework/values/durations.ts'
 
 /** What the formulas need; units as in the model. */
 export interface Hosts {
@@ -65,18 +66,14 @@ function sessions({ faults, intensity }: Hosts): { up: number; down: number } | 
   const [churn] = takesDown
   if (takesDown.length > 1 || churn?.kind !== 'churn') return undefined
   if (churn.hosts !== 'all' || (churn.for ?? Infinity) < Infinity) return undefined
-  const up = mean(churn.up) / intensity
-  const down = mean(churn.down)
+  const up = meanTime(churn.up) / intensity
+  const down = meanTime(churn.down)
   return up < Infinity && down < Infinity ? { up, down } : undefined
 }
 
 function areIndependent({ faults, intensity }: Hosts): boolean {
   const churn = faults.find((fault): fault is ChurnFault => fault.kind === 'churn')
   return churn === undefined || intensity === 0 || isRandom(churn.up) || isRandom(churn.down)
-}
-
-function mean(duration: number | Law): number {
-  return typeof duration === 'number' ? duration : duration.mean
 }
 
 function isRandom(duration: number | Law): boolean {

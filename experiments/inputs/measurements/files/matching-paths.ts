@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs'
-import { createRequire } from 'node:module'
+import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { isFolder } from '../../../../analysis/own-files.ts'
 
 /**
  * The files that a path stands for, where a `*` in its name is any characters: study files, and the shells of Windows, do not
@@ -9,11 +9,12 @@ import { basename, dirname, join, resolve } from 'node:path'
  */
 export function matchingPaths(path: string, folder: string): string[] {
   if (existsSync(resolve(folder, path))) return [path]
-  // Loaded here, because few studies have a pattern.
-  const { escapePath, globSync } = createRequire(import.meta.url)('tinyglobby') as typeof import('tinyglobby')
-  const pattern = basename(path).split(/\*+/).map(escapePath).join('*')
-  const options = { cwd: resolve(folder, dirname(path)), dot: true, onlyFiles: false, expandDirectories: false }
-  return globSync(pattern, options)
+  // Unlike in a glob, `?`, brackets and braces stand for themselves.
+  const pattern = new RegExp(`^${basename(path).split(/\*+/).map(RegExp.escape).join('.*')}$`)
+  const parent = resolve(folder, dirname(path))
+  if (!isFolder(parent)) return []
+  return readdirSync(parent)
+    .filter((name) => pattern.test(name))
     .sort()
     .map((name) => join(dirname(path), name))
 }

@@ -1,10 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import type { Plugin } from 'vite'
 import { toDigits } from '../../../../models/framework/values/numbers.ts'
+import { scratchFolder } from '../../../../analysis/scratch-folder.ts'
 
 const name = 'virtual:home-runs'
 const stage = join(import.meta.dirname, '..', 'stage')
@@ -22,25 +21,21 @@ const noModels = () => ({})`
  * Bundles `make-home-runs.ts` and runs it. One bundled file runs several times as fast as Vite's module runner.
  */
 async function homeRuns(): Promise<unknown> {
-  const folder = mkdtempSync(join(tmpdir(), 'meanwhile-home-runs-'))
-  const outfile = join(folder, 'home-runs.mjs')
-  try {
-    await build({
-      entryPoints: [join(stage, 'make-home-runs.ts')],
-      outfile,
-      bundle: true,
-      format: 'esm',
-      platform: 'node',
-      target: 'node26',
-      // Events take their names from their callback functions.
-      keepNames: true,
-      banner: { js: banner },
-      define: { 'import.meta.dirname': JSON.stringify(stage), 'import.meta.glob': 'noModels' },
-    })
-    return ((await import(pathToFileURL(outfile).href)) as { default: unknown }).default
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  using scratch = scratchFolder('home-runs')
+  const outfile = join(scratch.path, 'home-runs.mjs')
+  await build({
+    entryPoints: [join(stage, 'make-home-runs.ts')],
+    outfile,
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node26',
+    // Events take their names from their callback functions.
+    keepNames: true,
+    banner: { js: banner },
+    define: { 'import.meta.dirname': JSON.stringify(stage), 'import.meta.glob': 'noModels' },
+  })
+  return ((await import(pathToFileURL(outfile).href)) as { default: unknown }).default
 }
 
 /** What the page imports as `virtual:home-runs`: runs made when the page is built, so that its first picture needs no worker. */

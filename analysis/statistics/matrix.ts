@@ -1,5 +1,3 @@
-import { math } from '../../../engine/index.ts'
-
 export type Vector = readonly number[]
 export type Matrix = readonly Vector[]
 
@@ -14,19 +12,25 @@ export const maxNorm = (values: Vector): number => values.reduce((most, value) =
 /** A symmetric positive definite matrix as L Lᵀ. */
 export class Cholesky {
   private readonly lower: number[][] = []
+  /** Whether a row depends on the rows before it. Its pivot is then raised to a small positive number. */
+  readonly isSingular: boolean = false
 
   constructor(size: number, entry: (row: number, column: number) => number) {
     for (let i = 0; i < size; i++) {
       const row: number[] = []
       for (let j = 0; j < i; j++) row.push((entry(i, j) - dot(row, this.lower[j]!)) / this.lower[j]![j]!)
+      const pivot = entry(i, i) - dot(row, row)
       // A matrix of estimated correlations can be slightly indefinite.
-      row.push(Math.sqrt(Math.max(entry(i, i) - dot(row, row), 1e-12 * entry(i, i))))
+      const leastPivot = 1e-12 * entry(i, i)
+      if (!(pivot > leastPivot)) this.isSingular = true
+      row.push(Math.sqrt(Math.max(pivot, leastPivot)))
       this.lower.push(row)
     }
   }
 
-  get logDeterminant(): number {
-    return 2 * sum(this.lower.map((row, i) => math.ln(row[i]!)))
+  /** The diagonal of L. The square of its product is the determinant. */
+  get diagonal(): number[] {
+    return this.lower.map((row, i) => row[i]!)
   }
 
   /** L⁻¹ v: errors that have this covariance become independent, with variance 1. */
