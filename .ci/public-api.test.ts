@@ -95,10 +95,10 @@ it('exports every function that the docs tell a user to call', () => {
   )
   const methods = names(textOf('.ci/public-api.txt'), /^ +(\w+)\??[(<]/gm)
   // These two pages are about the interfaces of other products.
-  const ignore = ['docs/systems/products.md', 'docs/code/code-protocols.md']
+  const exclude = ['docs/systems/products.md', 'docs/code/code-protocols.md']
   const pages = globSync(['{.,engine,examples}/README.md', 'docs/{,guide/,studies/,systems/,code/,engine/}*.md'], {
     cwd: packageRoot,
-    ignore,
+    exclude,
   })
   const called = new Set(pages.flatMap((page) => names(textOf(page), /`(?:new |yield\* |await )?(\w+)\(/g)))
   const unknown = [...called].filter((name) => !exported.includes(name) && !methods.includes(name))

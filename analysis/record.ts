@@ -2,8 +2,12 @@
  * Turns the records of runs into estimates and verdicts. This file has the plain data that the whole folder works on.
  *
  * `estimate.ts` estimates one metric at one design point, with its confidence interval. `summary.ts` does so for a
- * whole study and adds flags. `judge.ts` decides whether a condition on estimates holds. `manifest.ts` records how the
- * results were made. The subfolders read, write, draw and compare these; `index.ts` is the public entry.
+ * whole study and adds flags. `settling.ts` tests whether runs have settled, and `judge.ts` whether a condition on
+ * estimates holds; the methods are in `statistics/`. `manifest.ts` records how the results were made.
+ *
+ * `fit/` fits distributions, `claims/` and `compare/` judge finished studies, and `query/` answers SQL. `csv/`, `chart/`,
+ * `report/` and `pack/` write what users keep, all through `atomic-file.ts`, which replaces only what Meanwhile has written.
+ * `paper/` joins several studies into figures, and `upgrade/` reads results of earlier releases. `index.ts` is the public entry.
  *
  * The data survives a trip through JSON (for infinities, see `json.ts`). Nothing in this folder runs a simulation, or
  * imports the engine or a model. It shares with models only number formats, a hash, former names, and the types of metrics and remarks.

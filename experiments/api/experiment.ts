@@ -28,6 +28,7 @@ import type { Findings } from '../run/sweep/findings.ts'
 import { joinedFindings } from '../run/sweep/joined-findings.ts'
 import { checkCount, countLimits } from '../../models/framework/values/limits.ts'
 import { resolveStudy } from '../study/resolve.ts'
+import { withoutUndefined } from '../../models/framework/values/maps.ts'
 
 /** Options for running an experiment. */
 export interface Options {
@@ -93,8 +94,7 @@ export function studyOfSetting<P extends Parameters, M extends Metrics>(
 ): [study: StudyObject<P, M>, options: Options] {
   checkOptions<ReplicateOptions>('replicate', given, replicateOptions)
   const { parameters = {}, replications, seed, warmUp, horizon, measure, ...options } = given
-  const length = Object.entries({ replications, seed, warmUp, horizon }).filter(([, value]) => value !== undefined)
-  const run = Object.fromEntries(length) as NonNullable<StudyInput['run']>
+  const run = withoutUndefined({ replications, seed, warmUp, horizon }) as NonNullable<StudyInput['run']>
   return [
     { model, title: 'Replications', fix: parameters, run, ...(measure && { measure }) } as StudyObject<P, M>,
     options,

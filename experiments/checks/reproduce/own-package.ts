@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join, relative, sep } from 'node:path'
-import { tarGzip } from '../../../analysis/pack/archive.ts'
+import { globSync, readFileSync } from 'node:fs'
+import { join, sep } from 'node:path'
+import { bytesOf, tarGzip } from '../../../analysis/pack/archive.ts'
 import { buildRoot, compiledRoot, packageRoot } from '../../../models/framework/package-root.ts'
+import { isFile } from '../../../analysis/own-files.ts'
 
 interface Package {
   readonly version: string
@@ -18,41 +19,13 @@ export const isBundleOutdated = (): boolean => compiledRoot === buildRoot
  */
 export async function ownPackage(): Promise<{ readonly name: string; readonly bytes: Uint8Array }> {
   const { version, files, bin } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as Package
-  const isIn = filterOf(['package.json', ...files])
-  const roots = new Set(
-    ['package.json', ...files.filter((pattern) => !pattern.startsWith('!'))].map((path) => path.split('/', 1)[0]!),
-  )
-  const found = [...roots].flatMap((path) => filesAt(join(packageRoot, path)))
-  const content = found.flatMap((file) => {
-    const path = relative(packageRoot, file).split(sep).join('/')
-    return isIn(path) ? [[`package/${path}`, new Uint8Array(readFileSync(file))] as const] : []
-  })
+  // An entry of `files` names a file or a whole folder. With `!` it leaves that file or folder out.
+  const patterns = ['package.json', ...files].flatMap((pattern) => [pattern, `${pattern}/**`])
+  const included = patterns.filter((pattern) => !pattern.startsWith('!'))
+  const exclude = patterns.flatMap((pattern) => (pattern.startsWith('!') ? pattern.slice(1) : []))
+  const content = globSync(included, { cwd: packageRoot, exclude })
+    .filter((path) => isFile(join(packageRoot, path)))
+    .map((path) => [`package/${path.replaceAll(sep, '/')}`, bytesOf(join(packageRoot, path))] as const)
   const programs = new Set(Object.values(bin).map((path) => `package/${path}`))
   return { name: `meanwhile-${version}.tgz`, bytes: await tarGzip(new Map(content), (path) => programs.has(path)) }
-}
-
-/** Which paths the patterns of `files` in a package.json name; those behind `!` they leave out. */
-function filterOf(patterns: readonly string[]): (path: string) => boolean {
-  const rules = patterns.map((pattern) => {
-    const glob = pattern.replace(/^!/, '')
-    const text = glob
-      .replace(/[.+^$()|[\]{}\\]/g, '\\$&')
-      .replace(/\*\*\/|\*/g, (star) => (star === '*' ? '[^/]*' : '(?:.*/)?'))
-    return { isOut: pattern !== glob, form: new RegExp(`^${text}(?:/|$)`) }
-  })
-  const matches = (path: string, isOut: boolean): boolean =>
-    rules.some((rule) => rule.isOut === isOut && rule.form.test(path))
-  return (path) => matches(path, false) && !matches(path, true)
-}
-
-function filesAt(path: string): string[] {
-  try {
-    const entries = readdirSync(path, { recursive: true, withFileTypes: true })
-    return entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name))
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException
-    if (code === 'ENOENT') return []
-    if (code === 'ENOTDIR') return [path]
-    throw error
-  }
 }

@@ -12,6 +12,7 @@ import { withoutHidden } from '../../inputs/hidden-values.ts'
 import { type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { endingEarly } from './early-end.ts'
 import { notingUnseeded } from './unseeded.ts'
+import { withoutUndefined } from '../../../models/framework/values/maps.ts'
 
 /**
  * Does one run of a model.
@@ -93,19 +94,8 @@ function noting(rollouts: Rollouts, observer: RunObserver): RunObserver {
 /** The options of `simulate` for a run. */
 export function runOf(spec: RunSpec, eventList?: EventListKind): RunOfStudy {
   const { parameters, seed, replication, twinOf, warmUp, horizon, intervals, percentiles, terminating } = spec
-  return {
-    parameters,
-    seed,
-    replication,
-    warmUp,
-    horizon,
-    ...(twinOf !== undefined && { twinOf }),
-    ...(terminating && { terminating }),
-    ...(spec.leastDetail && { leastDetail: spec.leastDetail }),
-    ...(eventList && { eventList }),
-    ...(intervals !== undefined && { intervals }),
-    ...(percentiles && { percentiles }),
-  }
+  const optionalKeys = { twinOf, terminating, leastDetail: spec.leastDetail, eventList, intervals, percentiles }
+  return { parameters, seed, replication, warmUp, horizon, ...withoutUndefined(optionalKeys) }
 }
 
 /**

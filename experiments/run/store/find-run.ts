@@ -13,7 +13,7 @@ import { recordedPoints, recordedRuns } from './recorded-runs.ts'
 import { resultsFolders, savedRuns } from './saved-runs.ts'
 import { addedSince } from './id-rule.ts'
 import { savedTables } from './tables-of-study.ts'
-import { getOrInsert } from '../../../models/framework/values/maps.ts'
+import { getOrInsert, withoutUndefined } from '../../../models/framework/values/maps.ts'
 import { storedText } from '../../../analysis/stored-text.ts'
 
 /** A run found by its id. */
@@ -124,23 +124,9 @@ function specOfRecord(ofResults: Model, record: RunRecord): RunSpec {
   const missing = missingParameters(ofResults, Object.keys({ ...record.parameters, ...responses }))
   const parameters = { ...record.parameters, ...missing }
   const { intervals, twinOf: twin } = record as Partial<RunSpec>
-  const mirrored = twin === undefined ? {} : { twinOf: twin }
-  const spec = {
-    id,
-    study,
-    model,
-    point,
-    replication,
-    ...mirrored,
-    seed,
-    warmUp,
-    horizon,
-    parameters,
-    ...(terminating && { terminating }),
-    ...(free && { free }),
-    ...(record.leastDetail && { leastDetail: record.leastDetail }),
-  }
-  return intervals === undefined ? spec : { ...spec, intervals }
+  const mirrored = withoutUndefined({ twinOf: twin })
+  const optionalKeys = withoutUndefined({ terminating, free, leastDetail: record.leastDetail, intervals })
+  return { id, study, model, point, replication, ...mirrored, seed, warmUp, horizon, parameters, ...optionalKeys }
 }
 
 function specOfRow(model: Model, header: string, row: string, study: StudyDescription): RunSpec {

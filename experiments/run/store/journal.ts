@@ -33,8 +33,6 @@ import { lockFolder } from './lock.ts'
 import type { Shard } from './shard.ts'
 import { getOrInsert } from '../../../models/framework/values/maps.ts'
 
-export type { JournalIdentity } from './journal-file.ts'
-
 export interface JournalOptions {
   /** Delete the results that the folder holds, their charts and tables included. */
   readonly fresh?: boolean

@@ -18,6 +18,7 @@ import { filesOfRun } from '../../../models/framework/parameters/programs.ts'
 import type { ComputedMetric } from '../metrics/derived-metrics.ts'
 import { pointId, runId } from './run-id.ts'
 import { countLimits } from '../../../models/framework/values/limits.ts'
+import { withoutUndefined } from '../../../models/framework/values/maps.ts'
 
 /** The keys that the spec of a run shares with its record. */
 type SpecKey =
@@ -96,17 +97,9 @@ interface DescribedStudy {
 /** The settings of the plan that a study describes. */
 export function planSettings({ description, model: { program } }: DescribedStudy): PlanSettings {
   const { name: study, model, data, added, seed, replications, warmUp, horizon, windows, pairs, real } = description
-  const optionalKeys = {
-    ...(data && { data }),
-    ...(added && { added }),
-    ...(windows && { windows }),
-    ...(pairs && { pairs }),
-    ...(real && { real }),
-    ...(description.terminating && { terminating: description.terminating }),
-    ...(description.free && { free: description.free }),
-    ...percentilesOf(description),
-  }
-  return { study, model, program, seed, replications, warmUp, horizon, ...optionalKeys }
+  const { terminating, free } = description
+  const optionalKeys = withoutUndefined({ data, added, windows, pairs, real, terminating, free })
+  return { study, model, program, seed, replications, warmUp, horizon, ...optionalKeys, ...percentilesOf(description) }
 }
 
 /** The further percentiles and the derived metrics of a study, as keys of its plan; no key where there are none. */
@@ -168,19 +161,10 @@ export function planOf(study: DescribedStudy & { readonly points: readonly Desig
 export function specOf(settings: PlanSettings, { id: point, parameters }: DesignPoint, replication: number): RunSpec {
   const { study, model, program, seed, percentiles, derived, real, free, terminating } = settings
   const { warmUp, horizon } = windowOf(settings, point, replication)
-  const mirrored = settings.pairs === undefined ? undefined : twinOf(replication)
-  const twin = mirrored === undefined ? {} : { twinOf: mirrored }
+  const twin = withoutUndefined({ twinOf: settings.pairs && twinOf(replication) })
   const id = runId({ ...settings, warmUp, horizon, parameters, replication, ...twin })
   const files = filesOfRun(parameters, program)
-  const optionalKeys = {
-    ...(real && { real }),
-    ...(terminating && { terminating }),
-    ...(free && { free }),
-    ...(program !== undefined && { program }),
-    ...(files && { files }),
-    ...(percentiles && { percentiles }),
-    ...(derived && { derived }),
-  }
+  const optionalKeys = withoutUndefined({ real, terminating, free, program, files, percentiles, derived })
   return { id, study, model, point, replication, ...twin, seed, warmUp, horizon, parameters, ...optionalKeys }
 }
 

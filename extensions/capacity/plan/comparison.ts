@@ -10,6 +10,7 @@ import { type Scenario, underLoad } from './scenario.ts'
 import type { Candidate } from './sizing.ts'
 import { faultFieldsOf } from '../../../models/framework/model/fields.ts'
 import { withFieldsApplied } from '../../../models/framework/model/resolve.ts'
+import { withoutUndefined } from '../../../models/framework/values/maps.ts'
 
 /** How long the chart continues after the load, as a fraction of its duration. */
 const tailShare = 0.3
@@ -145,9 +146,7 @@ export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
     run: {
       ...(isWritten('warmUp') && { warmUp: time(warmUp) }),
       ...(isWritten('horizon') && { horizon: time(horizon) }),
-      ...Object.fromEntries(
-        Object.entries({ atLeast, pairs, limits, budget }).filter(([, value]) => value !== undefined),
-      ),
+      ...withoutUndefined({ atLeast, pairs, limits, budget }),
       replications,
       seed,
       confidence,

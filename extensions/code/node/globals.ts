@@ -2,7 +2,6 @@ import { EventEmitter } from 'node:events'
 import { changed } from './changed.ts'
 import type { CodeProcess } from './code-process.ts'
 import { localeOf, localReplacements } from './locale.ts'
-import { abortSignalOf } from './timeout-signal.ts'
 import { machine } from './node-process.ts'
 import type { Timers } from './timers.ts'
 import { doubtful } from './warnings.ts'
@@ -173,5 +172,19 @@ export function lendSharedState(host: CodeProcess): void {
       // Sloppy code makes a global when it assigns to a variable that it has not declared.
       for (const key of Object.keys(globalThis)) if (!globalsBefore.has(key)) Reflect.deleteProperty(globalThis, key)
     },
+  })
+}
+
+/** The `AbortSignal` of a process, whose `timeout` runs on its timers. */
+function abortSignalOf(timers: Timers): object {
+  // All signals share this error: making its stack is slow, and shows nothing but a timer.
+  const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError')
+  const timeout = (delay: number): AbortSignal => {
+    const controller = new AbortController()
+    timers.start(() => controller.abort(reason), delay).unref()
+    return controller.signal
+  }
+  return new Proxy(AbortSignal, {
+    get: (real, key) => (key === 'timeout' ? timeout : (Reflect.get(real, key) as unknown)),
   })
 }

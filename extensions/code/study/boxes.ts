@@ -1,6 +1,6 @@
 /**
- * Turns the boxes of code in a study into kinds of parts. This file bundles each box, `sql-scripts.ts` reads the scripts
- * of its databases, and `code-env.ts` hides its variables and data files.
+ * Turns the boxes of code in a study into kinds of parts. This file bundles each box and reads the scripts
+ * of its databases; `code-env.ts` hides its variables and data files.
  * @module
  */
 import { readFileSync, realpathSync } from 'node:fs'
@@ -21,7 +21,10 @@ import { type CodeBox, codePart } from '../box/code-part.ts'
 import { buildBundle } from '../bundle/build-bundle.ts'
 import { withLuaEngine } from '../protocols/redis/lua/find-engine.ts'
 import { withHiddenValues } from './code-env.ts'
-import { withScripts } from './sql-scripts.ts'
+import { findPglite } from '../protocols/postgres/pglite/installed.ts'
+import { type SqlSetting } from '../protocols/postgres/pglite/snapshot.ts'
+import { matchingPaths } from '../../../experiments/inputs/measurements/files/matching-paths.ts'
+import { type SqlOfStudy } from '../../../experiments/study/system/code-box.ts'
 
 export class Boxes implements BoxesOfSystem {
   private readonly folder: string
@@ -84,4 +87,28 @@ function valuesOfCopies({ parts }: System): Record<string, string> {
 function hashOf(file: string): string {
   refuseNamedOutput(file)
   return shortHash(readFileSync(file, 'latin1').replaceAll('\r\n', '\n'), 16)
+}
+
+/**
+ * Reads the scripts of a database. A path with `*` stands for its files in the order of their names.
+ * @param read gives the text of a file, by its absolute path and as messages show it
+ * @throws {StudyError} if a file or PGlite is missing
+ */
+function withScripts(
+  { part, scripts, place }: SqlOfStudy,
+  folder: string,
+  read: (file: string, shown: string) => string,
+): SqlSetting {
+  const texts = scripts.flatMap(({ path: given, place: at }) => {
+    const files = matchingPaths(given, folder).map((one) => resolve(folder, one))
+    if (files.length === 0) throw at.error(`there is no file "${given}"; expected a path from the folder of the study`)
+    const paths = files.map((file) => relative(folder, file).replaceAll('\\', '/'))
+    return paths.map((path) => ({ path, text: read(resolve(folder, path), path).replaceAll('\r\n', '\n') }))
+  })
+  try {
+    findPglite(resolve(folder))
+  } catch (error) {
+    throw place.keyError((error as Error).message)
+  }
+  return { part, scripts: texts }
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { PlainValue } from '../../framework/model/definition.ts'
 import { simulate } from '../../framework/model/simulate.ts'
 import model from './model.ts'
-import { constantSizeState, distributionBound, doublingMeanRounds, optimalRounds, qiuSrikant } from './theory.ts'
+import { constantSizeState, distributionBound, doublingMeanRounds, qiuSrikant } from './theory.ts'
 
 const run = (parameters: Record<string, PlainValue>, horizon = Infinity, replication = 0) =>
   simulate(model, { parameters, seed: 'behaviour', replication, warmUp: 0, horizon }).responses as Record<
@@ -22,6 +22,17 @@ const unit = {
   maxNeighbours: 1000,
   trackerList: 1000,
   afterDownload: 'stay',
+}
+
+/**
+ * Rounds that `peers` equal peers besides one source need for a file of `pieces`, when each sends and receives at most
+ * one piece a round: nothing can do better.
+ * @source Mundinger, Weber and Weiss, Optimal scheduling of peer-to-peer file dissemination, J. Scheduling 11 (2008), theorem 1.
+ */
+function optimalRounds(pieces: number, peers: number): number {
+  let doublings = 0
+  for (let reached = 2; reached <= peers; reached *= 2) doublings++
+  return pieces + doublings
 }
 
 describe('a swarm', () => {

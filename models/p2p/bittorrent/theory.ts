@@ -98,17 +98,6 @@ export function doublingMeanRounds(k: number): number {
   return k - 1 + k / (peers - 1)
 }
 
-/**
- * Rounds that `peers` equal peers besides one source need for a file of `pieces`, when each sends and receives at most
- * one piece a round: nothing can do better.
- * @source Mundinger, Weber and Weiss, Optimal scheduling of peer-to-peer file dissemination, J. Scheduling 11 (2008), theorem 1.
- */
-export function optimalRounds(pieces: number, peers: number): number {
-  let doublings = 0
-  for (let reached = 2; reached <= peers; reached *= 2) doublings++
-  return pieces + doublings
-}
-
 /** A swarm in its steady state; rates in files/s (link rate over file size) or 1/s. */
 export interface OpenSwarm {
   /** Arrival rate of leechers, lambda, 1/s. */

@@ -3,7 +3,8 @@ import { laws } from '../../../engine/index.ts'
 import type { PlainValue } from '../../framework/model/definition.ts'
 import { simulate } from '../../framework/model/simulate.ts'
 import model from './model.ts'
-import { halfinWhitt, serversFor, staff, steadyState } from './theory.ts'
+import { halfinWhitt, staff, steadyState } from './theory.ts'
+import { erlangC } from '../../framework/formulas/erlang.ts'
 
 type Given = Record<string, PlainValue>
 const run = (parameters: Given, horizon = 50) =>
@@ -14,6 +15,18 @@ const load = (arrivalRate: number, grade: number, patience = Infinity) => ({
   grade,
   patience,
 })
+
+/**
+ * Fewest servers that make at most this fraction of the customers wait.
+ * @param offered load R, in Erlang, > 0
+ * @param target in (0, 1)
+ * @source Erlang C, one server after the other.
+ */
+function serversFor(offered: number, target: number): number {
+  let servers = Math.floor(offered) + 1
+  while (erlangC(servers, offered)! > target) servers++
+  return servers
+}
 
 describe('a staff by the square-root rule', () => {
   it.each([

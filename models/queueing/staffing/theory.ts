@@ -70,15 +70,3 @@ function normalDistribution(x: number, density: number): number {
   }
   return 0.5 + density * sum
 }
-
-/**
- * Fewest servers that make at most this fraction of the customers wait.
- * @param offered load R, in Erlang, > 0
- * @param target in (0, 1)
- * @source Erlang C, one server after the other.
- */
-export function serversFor(offered: number, target: number): number {
-  let servers = Math.floor(offered) + 1
-  while (erlangC(servers, offered)! > target) servers++
-  return servers
-}

@@ -61,8 +61,7 @@ export async function serve(options: ServeOptions): Promise<void> {
     return crews.get(key)!
   }
   let refused: Error | undefined
-  let leave = (): void => {}
-  const left = new Promise<void>((resolve) => (leave = resolve))
+  const { promise: left, resolve: leave } = Promise.withResolvers<void>()
   const refusals = listenForRefusals(url, notice, (error) => {
     refused ??= error
     leave()

@@ -3,11 +3,13 @@ import { getOrInsert } from '../../../../models/framework/values/maps.ts'
 import type { Model } from '../../../../models/framework/model/definition.ts'
 import { studyOfObject, sourceOfObject } from '../../../../experiments/study/study-object.ts'
 import { readStudy, type Study, type StudyLibrary } from '../../../../experiments/study/study.ts'
+import type { BoxOfStudy } from '../../../../experiments/study/system/code-box.ts'
 import type { Content } from '../catalogue.ts'
 import { noteFollowers } from '../words/followers.ts'
 import { chosenVariant } from '../../../../experiments/study/variants/overlay.ts'
 import { asResolved, type ResolvedStudy } from '../../../../experiments/study/resolved.ts'
 import { resolveStudy } from '../../../../experiments/study/resolve.ts'
+import { textOfValue } from '../../../../models/framework/parameters/data/input-texts.ts'
 
 /** Each bundled model, loaded when it is opened. */
 const modules = import.meta.glob<{ default: Model }>('../../../../models/*/*/model.ts')
@@ -60,7 +62,7 @@ const libraryWith = (partKinds = allKinds): StudyLibrary => ({
       kinds,
       // The page only describes a box of code; its runs are done in Node.
       async addCode(box) {
-        const kind = (await import('./described-box.ts')).describedBox(box)
+        const kind = await describedBox(box)
         kinds.set(kind.name, kind)
       },
       find: async (system) => ({ model: modelOfSystem(system, kinds) }),
@@ -68,6 +70,17 @@ const libraryWith = (partKinds = allKinds): StudyLibrary => ({
   },
   readText: () => undefined,
 })
+
+/** The kind of a box of code on a page. Its runs hide `env` as those of a sweep do, but its fields show the values. */
+async function describedBox(box: BoxOfStudy): Promise<PartKind> {
+  const { hiddenEnv } = await import('../../../code/study/code-env.ts')
+  const { codeKind } = await import('../../../code/box/code-kind.ts')
+  const { env, hiddenVariables } = hiddenEnv(box, box.place, () => undefined)
+  const kind = codeKind(box.name, box.sources.code, env, undefined, hiddenVariables)
+  const format = (value: unknown): string => textOfValue(String(value)) ?? String(value)
+  for (const name of hiddenVariables) Object.assign(kind.parameters[`env.${name}`]!, { format })
+  return kind
+}
 
 /** The latest studies by their content as JSON: several views of a page ask for the same. */
 const studies = new Map<string, Promise<Study>>()
