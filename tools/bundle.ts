@@ -124,7 +124,9 @@ function entries(): string[] {
     .flatMap((paths) => Object.values(paths))
     .filter((path) => path.endsWith('.js') && !path.includes('*'))
     .map((path) => path.replace('./dist/', ''))
-  return globSync([...exported, ...programs], { cwd: buildRoot }).sort()
+  return globSync([...exported, ...programs], { cwd: buildRoot })
+    .map((path) => path.replaceAll('\\', '/'))
+    .sort()
 }
 
 const isOfBench = (id: string): boolean => id.startsWith(join(buildRoot, 'bench'))

@@ -10,6 +10,7 @@ import { timeCommand } from '../../fresh-process.ts'
 import { python } from '../peers/peers.ts'
 import { type Comparison, comparisons } from './agreement.ts'
 import type { PointRuns, Report } from './report.ts'
+import { markdownTable } from '../../../models/framework/catalogue/readme.ts'
 
 export interface Peer {
   readonly name: string
@@ -129,12 +130,8 @@ export function commandsTable(
     name,
     ratios: measured.map(({ rounds }) => median(rounds.map((round) => round[name]! / round['Meanwhile']!))),
   }))
-  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
-  return [
-    line(['CPU time over ours', ...measured.map(({ name }) => name)]),
-    `|---|${'---|'.repeat(measured.length)}`,
-    ...rows
-      .toSorted((a, b) => a.ratios[0]! - b.ratios[0]!)
-      .map(({ name, ratios }) => line([name, ...ratios.map((ratio) => ratio.toPrecision(3))])),
-  ].join('\n')
+  const cells = rows
+    .toSorted((a, b) => a.ratios[0]! - b.ratios[0]!)
+    .map(({ name, ratios }) => [name, ...ratios.map((ratio) => ratio.toPrecision(3))])
+  return markdownTable(['CPU time over ours', ...measured.map(({ name }) => name)], cells)
 }

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { InvalidArgumentError, Option } from 'commander'
-import { exportFolder } from '../../options/options.ts'
+import { exportFolder, moreNames } from '../../options/options.ts'
 import type { ChartFormat, DrawnChart } from '../../../analysis/chart/files/draw-charts.ts'
 import { chartSizes, chartThemes, type ChartSize, type ChartTheme } from '../../../analysis/chart/paper-look.ts'
 import type { LogOptions } from '../../../experiments/inputs/measurements/logs/log-format.ts'
@@ -19,7 +19,6 @@ import { didYouMean } from '../../../models/framework/values/suggest.ts'
 import type { ChartKeys } from './asked-chart.ts'
 import type { ChartKind } from '../../../analysis/chart/chart-spec.ts'
 import type { ChartSpec } from '../../../analysis/record.ts'
-import { moreNames } from '../../options/options.ts'
 
 /** What a user calls the formats. */
 const formats: Readonly<Record<string, ChartFormat>> = {

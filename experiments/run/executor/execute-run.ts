@@ -1,4 +1,4 @@
-import { isCodeKind } from '../../../models/framework/model/description.ts'
+import { hasCode, isCodeKind, type System } from '../../../models/framework/model/description.ts'
 import { isBuiltIn } from '../../../models/parts/kinds.ts'
 import { relative } from 'node:path'
 import { setImmediate as inNextTask } from 'node:timers'
@@ -24,7 +24,6 @@ import {
   type RunObserver,
   toEnd,
 } from '../../../models/framework/model/simulate.ts'
-import { hasCode, type System } from '../../../models/framework/model/description.ts'
 import { hasServiceKeys } from '../../../models/framework/model/has-services.ts'
 import { lookAtCriticalPath, type TimeOnPath } from '../../../models/framework/systems/parts/critical-path.ts'
 import { lookAtTime, type TimeOfPart, type TimeSpent } from '../../../models/framework/systems/parts/time-spent.ts'

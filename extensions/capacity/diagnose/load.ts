@@ -2,6 +2,7 @@ import type { Assignment } from '../../../experiments/study/factors/design.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import { figure } from '../../../analysis/chart/amounts.ts'
 import { keyOf } from '../../../models/parts/setting-of.ts'
+import type { Measured } from './measured.ts'
 
 /** A parameter that sets the load on a system, such as an arrival rate, which the search for the limit can raise. */
 export interface Load {
@@ -57,3 +58,7 @@ export const wordsBehind = ({ words }: Load, number: number): string =>
 /** `93 requests per second`. */
 export const loadInWords = (load: Load, number: number): string =>
   `${figure(number, load.kind === 'count' ? 15 : 3)} ${wordsBehind(load, number)}`
+
+/** The mean number of requests in a system, by Little's law. */
+export const requestsInside = (seen: Measured): number =>
+  clientsOf(seen).reduce((sum, part) => sum + seen.metric(part, 'throughput') * seen.metric(part, 'meanLatency'), 0)

@@ -1,7 +1,7 @@
 /** What the network of a system contributes to a missed objective. */
 import { perCent, quantity } from '../../../analysis/chart/amounts.ts'
 import type { Objective } from '../search/objective.ts'
-import { clientsOf } from './load.ts'
+import { clientsOf, requestsInside } from './load.ts'
 import type { Measured } from './measured.ts'
 import type { Reason } from './reason.ts'
 
@@ -23,11 +23,7 @@ export function slowNetwork(seen: Measured, { metrics }: Objective): Reason | un
   const lost = seen.metric('network', 'lostCalls')
   const calls = seen.metric('network', 'calls')
   const time = seen.metric('network', 'meanRoundTrip')
-  // By Little's law.
-  const inside = clientsOf(seen).reduce(
-    (sum, one) => sum + seen.metric(one, 'throughput') * seen.metric(one, 'meanLatency'),
-    0,
-  )
+  const inside = requestsInside(seen)
   const takes = `A request and its reply are on the network for ${quantity(time, 's')} on average.`
   const isOfSuccess = metrics.every(({ kind }) => kind === 'success')
   const failing = clientsOf(seen).reduce(

@@ -1,7 +1,7 @@
 import { counted, figure, perCent, quantity } from '../../../analysis/chart/amounts.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'
 import { faultOf, heavyClass, lessCapacity, misledBalancer, moreCalls, when, withDeadCopies } from './causes.ts'
-import { clientsOf } from './load.ts'
+import { clientsOf, requestsInside } from './load.ts'
 import type { Measured } from './measured.ts'
 import { isLlm, whyLlmIsFull, whyLlmIsSlow, whyOverQuota } from './llm.ts'
 import { callBars, type Reason } from './reason.ts'
@@ -138,11 +138,7 @@ const slowLlm: Finding = (seen, parts) => {
 
 /** Applies where a CPU limit causes more than a quarter of the latency. */
 const throttling: Finding = (seen, parts) => {
-  // By Little's law.
-  const inside = clientsOf(seen).reduce(
-    (sum, one) => sum + seen.metric(one, 'throughput') * seen.metric(one, 'meanLatency'),
-    0,
-  )
+  const inside = requestsInside(seen)
   const part = most(parts, (one) => seen.metric(one, 'throttledWait') * seen.metric(one, 'calls'), 0.25 * inside)
   if (part === undefined) return undefined
   const cost = `It uses up its quota in ${perCent(seen.metric(part, 'throttled'))} of its active periods, which adds ${quantity(seen.metric(part, 'throttledWait'), 's')} to a call on average.`

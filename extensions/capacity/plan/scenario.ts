@@ -2,8 +2,7 @@
  * The scenario of a capacity plan: the system of a study under its usual load, and the same system under the planned
  * load. The scenario also lists the faults and peaks of the study that fall outside the planned load.
  */
-import { commandLine } from '../../../analysis/command-line.ts'
-import type { Settings } from '../../../analysis/command-line.ts'
+import { commandLine, type Settings } from '../../../analysis/command-line.ts'
 import type { PartFault } from '../../../models/framework/parameters/faults/part-faults.ts'
 import { withFiles } from '../../../models/framework/parameters/data/input-texts.ts'
 import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'

@@ -12,7 +12,6 @@ import { noteCompiled } from '../../../experiments/inputs/user-model/compiled-da
 import { FilesImported } from '../../../experiments/inputs/user-model/files-imported.ts'
 import { programOfSystem } from '../../../experiments/inputs/user-model/know-system.ts'
 import { readTextFile, textReader } from '../../../experiments/study/files/library.ts'
-import type { BoxesOfSystem, BoxOfStudy } from '../../../experiments/study/system/code-box.ts'
 import type { System } from '../../../models/framework/model/description.ts'
 import { textOfValue } from '../../../models/framework/parameters/data/input-texts.ts'
 import type { PartKind } from '../../../models/framework/systems/parts/part.ts'
@@ -24,7 +23,7 @@ import { withHiddenValues } from './code-env.ts'
 import { findPglite } from '../protocols/postgres/pglite/installed.ts'
 import { type SqlSetting } from '../protocols/postgres/pglite/snapshot.ts'
 import { matchingPaths } from '../../../experiments/inputs/measurements/files/matching-paths.ts'
-import { type SqlOfStudy } from '../../../experiments/study/system/code-box.ts'
+import { type BoxesOfSystem, type BoxOfStudy, type SqlOfStudy } from '../../../experiments/study/system/code-box.ts'
 
 export class Boxes implements BoxesOfSystem {
   private readonly folder: string

@@ -3,7 +3,6 @@ import { resolveParameters } from '../../framework/model/resolve.ts'
 import type { PlainValue } from '../../framework/model/definition.ts'
 import { simulate } from '../../framework/model/simulate.ts'
 import model from './model.ts'
-import { ultimateGain } from './theory.ts'
 
 const run = (parameters: Record<string, PlainValue>) =>
   simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon: 3000 }).responses
@@ -43,10 +42,6 @@ describe('a loop that adds servers', () => {
     const { growth, settling } = run({ integralGain: 3, max: 100 })
     expect(growth).toBeCloseTo(1, 2)
     expect(settling).toBeNull()
-  })
-
-  it('knows the gain at which it swings for ever', () => {
-    expect([0, 1, 2].map(ultimateGain)).toEqual([2, 1, 0.618034].map((gain) => expect.closeTo(gain, 6)))
   })
 
   it('asks for limits that leave something to order', () => {

@@ -1,4 +1,3 @@
-import { math } from '../../../engine/index.ts'
 import { erlangC } from '../../framework/formulas/erlang.ts'
 import { closedForms } from '../../algorithms/formulas/closed-forms.ts'
 import type { Settings } from './parameters.ts'
@@ -15,14 +14,6 @@ export const formulas = closedForms(['error', 'growth'], (p: Settings) => {
 
 function isLinear({ controller, min, max }: Settings): boolean {
   return (controller === 'integral' || controller === 'proportional') && min === 0 && max === Infinity
-}
-
-/**
- * Integral gain at which a loop with a dead time of `late` samples oscillates forever.
- * @source Roots of z^(d + 1) - z^d + b K_I on the unit circle: b K_I = 2 sin(pi / (2 (2 d + 1)))
- */
-export function ultimateGain(late: number): number {
-  return 2 * math.sin(Math.PI / (2 * (2 * late + 1)))
 }
 
 /**

@@ -1,5 +1,4 @@
-import type { RandomStream } from '../../../engine/index.ts'
-import { math } from '../../../engine/index.ts'
+import { math, type RandomStream } from '../../../engine/index.ts'
 import type { PolicyContext } from '../model/policy/policy.ts'
 import { defineDecision } from '../model/definition.ts'
 import type { Reply } from '../systems/calls/exchange.ts'

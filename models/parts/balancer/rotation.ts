@@ -1,4 +1,3 @@
-import type { Simulation } from '../../../engine/index.ts'
 import type { Among } from '../../framework/systems/parts/among.ts'
 import type { Job, Tried } from '../../framework/systems/calls/job.ts'
 import { perCallerParts, ringStreams } from '../../framework/systems/calls/ring-streams.ts'
@@ -11,7 +10,7 @@ import { balancing, reads } from '../../framework/policies/balancing.ts'
 import { Channel, isAdmitting, type Origin } from './channel.ts'
 import { followsCalls, type Settings } from './parameters.ts'
 import { type Policy, Server, throughViews } from './server.ts'
-import { RandomStream } from '../../../engine/index.ts'
+import { RandomStream, type Simulation } from '../../../engine/index.ts'
 
 /** By a list of services: their servers. */
 type ServersOf = Map<readonly Service[], readonly Server[]>

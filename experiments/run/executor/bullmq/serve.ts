@@ -61,7 +61,8 @@ export async function serve(options: ServeOptions): Promise<void> {
     return crews.get(key)!
   }
   let refused: Error | undefined
-  const { promise: left, resolve: leave } = Promise.withResolvers<void>()
+  let leave = (): void => {}
+  const left = new Promise<void>((resolve) => (leave = resolve))
   const refusals = listenForRefusals(url, notice, (error) => {
     refused ??= error
     leave()

@@ -7,9 +7,8 @@ import { decodeRecord, JournalFile, uniqueName } from '../../store/journal-file.
 import type { RunSpec } from '../../../study/design/plan.ts'
 import type { Limits } from '../executor.ts'
 import { allFiles } from '../../../../models/framework/parameters/data/input-texts.ts'
-import { asEnvironment, isHidden, variableOf } from '../../../inputs/hidden-values.ts'
+import { asEnvironment, isHidden, originOfHidden, variableOf } from '../../../inputs/hidden-values.ts'
 import { folderOfStudy } from '../../../study/files/saved-study.ts'
-import { originOfHidden } from '../../../inputs/hidden-values.ts'
 import { type PrivateInput, privateInputsOf, takeEqualInputs } from '../../store/private-inputs.ts'
 import { decodeSpecs, encodeSpecs } from '../specs-text.ts'
 

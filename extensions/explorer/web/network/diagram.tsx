@@ -5,7 +5,8 @@ import type { Label, Sequence, SequenceLayout } from '../../../../analysis/chart
 import { type Clock, useReading } from '../stage/clock.ts'
 import type { Point } from '../stage/scales.ts'
 import { useWidth } from '../system/live-system.tsx'
-import { arrowPath, crossPath, linePath } from './paths.ts'
+import { arrowPath, crossPath } from './paths.ts'
+import { roundedLine } from '../system/paths.ts'
 
 interface DiagramProps {
   readonly name: string
@@ -72,8 +73,11 @@ export function Diagram({ name, sequence, clock, height, chosen, onChoose }: Dia
           const kind = id === chosen ? 'arrow chosen' : isCritical ? 'arrow critical' : 'arrow'
           return (
             <g key={id} data-message={id} onClick={() => onChoose(id)}>
-              <path class="target" d={linePath(line)} />
-              <path class={kind} d={linePath(line) + (end === 'head' ? arrowPath(line.at(-2)!, line.at(-1)!) : '')} />
+              <path class="target" d={roundedLine(line)} />
+              <path
+                class={kind}
+                d={roundedLine(line) + (end === 'head' ? arrowPath(line.at(-2)!, line.at(-1)!) : '')}
+              />
               {end === 'cross' && <path class="cross" d={crossPath(line.at(-1)!)} />}
             </g>
           )

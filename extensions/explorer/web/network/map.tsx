@@ -4,8 +4,9 @@ import type { HostShown, MessageShown, NetworkMap, Snapshot } from '../../worker
 import type { Point } from '../stage/scales.ts'
 import { useWidth } from '../system/live-system.tsx'
 import { counted, wholePerCent } from '../words/amounts.ts'
-import { arrowPath, between, crossPath, linePath } from './paths.ts'
+import { arrowPath, crossPath } from './paths.ts'
 import { type Label, placeLabels, placesOf } from './places.ts'
+import { between, roundedLine } from '../system/paths.ts'
 
 /** Above this utilisation a link or a processor is marked. */
 export const busy = 0.8
@@ -37,8 +38,8 @@ export function MapOfNetwork({ map, snapshot, host, message, onHost }: MapProps)
   const { sites, height, arcs } = places
   const ground = useMemo(
     () => ({
-      links: map.links.map((ends) => linePath(ends.map((site) => sites[site]!))).join(''),
-      sites: sites.map((site) => `${linePath([site])}h0`).join(''),
+      links: map.links.map((ends) => roundedLine(ends.map((site) => sites[site]!))).join(''),
+      sites: sites.map((site) => `${roundedLine([site])}h0`).join(''),
     }),
     [places],
   )
@@ -76,7 +77,7 @@ export function MapOfNetwork({ map, snapshot, host, message, onHost }: MapProps)
       >
         <path class="idle" d={ground.links} />
         {arcs.map(({ name, points }) => (
-          <path key={name} class="arc" d={linePath(points)} />
+          <path key={name} class="arc" d={roundedLine(points)} />
         ))}
         <Lines {...{ lines }} isDense={snapshot.pairs.length > 40} />
         <path class="sites" d={ground.sites} stroke-width={sites.length > 60 ? 3 : 7} />
@@ -119,7 +120,7 @@ function Lines({ lines, isDense }: { readonly lines: readonly Line[]; readonly i
         const kind = isFailed ? 'failed' : utilisation > busy ? 'busy' : 'traffic'
         return (
           <g key={i} class={kind}>
-            <path d={linePath(ends)} stroke-width={1 + ((widest - 1) * messages) / most} />
+            <path d={roundedLine(ends)} stroke-width={1 + ((widest - 1) * messages) / most} />
             {isFailed && isLink && <path class="cross" d={crossPath(between(...ends))} />}
           </g>
         )
@@ -134,7 +135,7 @@ function Arrow({ start, goal, fate }: Readonly<Record<'start' | 'goal', Point | 
   const rim = 9 / (Math.hypot(goal[0] - start[0], goal[1] - start[1]) || 9)
   const tip = between(start, goal, fate === 'delivered' ? 1 - rim : 0.6)
   const end = fate === 'delivered' ? arrowPath(start, tip) : crossPath(tip)
-  return <path class="message" d={linePath([between(start, goal, rim), tip]) + end} />
+  return <path class="message" d={roundedLine([between(start, goal, rim), tip]) + end} />
 }
 
 /**
@@ -187,7 +188,7 @@ function HostMark({ one, at: [cx, cy], site, isChosen, onHost }: HostMarkProps) 
   return (
     <g class={load > busy || !one.isUp ? 'host-mark high' : 'host-mark'} onClick={() => onHost(one.host)}>
       <title>{load > 0 ? `${one.name}: ${what} ${wholePerCent(load)}` : one.name}</title>
-      {site && <path class="idle" d={linePath([site, [cx, cy]])} />}
+      {site && <path class="idle" d={roundedLine([site, [cx, cy]])} />}
       <circle class={isChosen ? 'target chosen' : 'target'} {...{ cx, cy }} r={11} />
       <circle class="rim" {...{ cx, cy }} r={7} />
       {one.isUp ? (

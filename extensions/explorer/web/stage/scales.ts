@@ -3,6 +3,7 @@ import type { Model } from '../../../../models/framework/model/definition.ts'
 import { isShare } from '../words.ts'
 import { behind } from '../words/amounts.ts'
 import { observed, type IntervalValues } from './run.ts'
+import { roundedLine } from '../system/paths.ts'
 
 /** Pixels left of the plot, for the labels of the axis and for Play; the same as `--gutter`. */
 export const gutter = 44
@@ -72,11 +73,8 @@ export function stretchesOf(values: IntervalValues, horizon: number, { x, y }: S
   return stretches
 }
 
-const through = (points: readonly Point[]): string =>
-  `M${points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`
-
-export const linePath = (stretches: readonly Point[][]): string => stretches.map(through).join('')
+export const linePath = (stretches: readonly Point[][]): string => stretches.map(roundedLine).join('')
 
 /** The area between a curve and a horizontal line. */
 export const areaPath = (stretches: readonly Point[][], level: number): string =>
-  stretches.map((points) => `${through(points)}V${level}H${points[0]![0].toFixed(1)}Z`).join('')
+  stretches.map((points) => `${roundedLine(points)}V${level}H${points[0]![0].toFixed(1)}Z`).join('')

@@ -70,3 +70,13 @@ export function arrowHead(points: readonly Point[]): string {
   const [dx, dy] = direction(points.at(-2)!, [x, y])
   return `M${x},${y}l${-7 * dx - 4 * dy},${-7 * dy - 4 * dx}l${8 * dy},${8 * dx}z`
 }
+
+/** As `lineThrough`, rounded to a tenth of a pixel. */
+export const roundedLine = (points: readonly Point[]): string =>
+  `M${points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`
+
+/** The point after a share of the way between two points. */
+export const between = ([x0, y0]: Point, [x1, y1]: Point, share = 0.5): Point => [
+  x0 + (x1 - x0) * share,
+  y0 + (y1 - y0) * share,
+]

@@ -98,9 +98,3 @@ export function arrowHead(path: CanvasPath, [x0, y0]: Point, [x, y]: Point): voi
 export function cross(path: CanvasPath, [x, y]: Point): void {
   for (const arm of [-4, 4]) line(path, [x - 4, y + arm], [x + 4, y - arm])
 }
-
-/** The place after a share of the way between two. */
-export const between = ([x0, y0]: Point, [x1, y1]: Point, share: number): Point => [
-  x0 + (x1 - x0) * share,
-  y0 + (y1 - y0) * share,
-]

@@ -1,8 +1,9 @@
 import { useRef } from 'preact/hooks'
 import type { LookupPath } from '../../../../models/framework/model/spectator.ts'
 import { inFull } from '../words/amounts.ts'
-import { arrowHead, between, Canvas, line, type Paper, type Point } from './canvas.tsx'
+import { arrowHead, Canvas, line, type Paper, type Point } from './canvas.tsx'
 import { messageSize, type MessagesShown, type NodesShown, nodeSize, recordsOf } from '../../workers/protocol.ts'
+import { between } from '../system/paths.ts'
 
 /** CSS pixels of the picture, and at its edges. */
 const side = 232

@@ -1,8 +1,9 @@
 import { largest } from '../../../../models/framework/values/extremes.ts'
 import type { SequenceDiagram } from '../../../../models/framework/model/spectator.ts'
 import { quantity } from '../words/amounts.ts'
-import { arrowHead, between, Canvas, cross, line, type Paper, type Point } from './canvas.tsx'
+import { arrowHead, Canvas, cross, line, type Paper, type Point } from './canvas.tsx'
 import { toDigits } from '../../../../models/framework/values/numbers.ts'
+import { between } from '../system/paths.ts'
 
 /** CSS pixels from one lane to the next. */
 const apart = 104

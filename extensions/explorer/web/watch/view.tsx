@@ -6,8 +6,9 @@ import { Overlay } from './overlay.tsx'
 import { Ring } from './ring.tsx'
 import { Sequence } from './sequence.tsx'
 import { across, Timeline, type TimeWindow } from './timeline.tsx'
-import { between, Canvas, cross, line, type Paper, type Point } from './canvas.tsx'
+import { Canvas, cross, line, type Paper, type Point } from './canvas.tsx'
 import './view.css'
+import { between } from '../system/paths.ts'
 
 /** CSS pixels for the rows of all timelines on a stage, and the groups of rows that it has room for. */
 const room = 168
