@@ -67,8 +67,8 @@ export async function tarGzip(files: Files, isProgram: (path: string) => boolean
     header: { name, size: body.length, mode: isProgram(name) ? 0o755 : 0o644, mtime: new Date(0) },
     body,
   }))
-  // The default level takes twice as long, and saves a twentieth.
-  return gzipSync(await packTar(entries), { level: 2 })
+  // The default level takes twice as long, and saves 3 %.
+  return gzipSync(await packTar(entries), { level: 4 })
 }
 
 const sorted = (files: Files): [string, Uint8Array][] => [...files].sort(([a], [b]) => (a < b ? -1 : 1))

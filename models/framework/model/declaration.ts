@@ -71,7 +71,7 @@ export type WithOperations<M extends Metrics, O extends Operations, Role extends
   : M & ProtocolMetrics<O, Role>
 
 /** The keys of a model that name its metrics. */
-type KeysNamingMetrics = 'seenByClients' | 'theory' | 'always' | 'controls' | 'laws' | 'signs'
+type OfMetrics = 'seenByClients' | 'theory' | 'always' | 'controls' | 'laws' | 'signs'
 
 /** A `ModelDeclaration` that may have operations. It then needs no `metrics` of its own, and `build` need return nothing. */
 export type DeclarationWithOperations<
@@ -80,8 +80,8 @@ export type DeclarationWithOperations<
   O extends Operations,
   Role extends string,
   Optional,
-> = Omit<ModelDeclaration<P, M, Role, Optional>, 'metrics' | 'operations' | 'build' | KeysNamingMetrics> &
-  NoInfer<Pick<Model<P, WithOperations<M, O, Role>>, KeysNamingMetrics>> & {
+> = Omit<ModelDeclaration<P, M, Role, Optional>, 'metrics' | 'operations' | 'build' | OfMetrics> &
+  NoInfer<Pick<Model<P, WithOperations<M, O, Role>>, OfMetrics>> & {
     /** See `Model.metrics`. */
     readonly metrics?: M
     /** See `Model.operations`. */

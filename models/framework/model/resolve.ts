@@ -44,10 +44,10 @@ export class ParameterError extends Error {
  */
 export function resolveParameters<P extends Parameters, M extends Metrics>(
   model: Model<P, M>,
-  inputs: Readonly<Record<string, unknown>>,
+  given: Readonly<Record<string, unknown>>,
 ): { values: Record<string, PlainValue>; resolved: Resolved<P> } {
   const names = Object.keys(model.parameters)
-  const unknown = Object.keys(inputs).find((name) => !Object.hasOwn(model.parameters, name))
+  const unknown = Object.keys(given).find((name) => !Object.hasOwn(model.parameters, name))
   if (unknown !== undefined)
     throw new ParameterError(
       `Model "${model.name}" has no parameter "${unknown}".${toAddToBox(model.system, unknown)}${whatItHas(unknown, names)}.`,
@@ -56,8 +56,8 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
   const resolved: Record<string, unknown> = {}
   for (const name of names) {
     const parameter = model.parameters[name]!
-    const isGiven = Object.hasOwn(inputs, name) && parameter.isDerived !== true
-    const input = isGiven ? inputs[name] : defaultOf(model.parameters, name, inputs)
+    const isGiven = Object.hasOwn(given, name) && parameter.isDerived !== true
+    const input = isGiven ? given[name] : defaultOf(model.parameters, name, given)
     const value = caught(ValueProblem, () => parameter.parse(input))
     if (value instanceof ValueProblem) {
       const reason = `parameter "${name}"${refusal(input, value)}.`
@@ -134,9 +134,9 @@ export function withFieldsApplied(model: Model, values: ParameterValues): Parame
  * Refuses a parameter that a network replaces, even if it is given its default. A whole design point names them all, and passes.
  * @param values the values of the run
  */
-export function refuseReplaced(model: Model, inputs: object, values: Readonly<Record<string, unknown>>): void {
-  const replaced = Object.entries(model.network?.replaces ?? {}).find(([name]) => Object.hasOwn(inputs, name))
-  if (replaced === undefined || !hasNetwork(values) || Object.keys(model.parameters).every((name) => name in inputs))
+export function refuseReplaced(model: Model, given: object, values: Readonly<Record<string, unknown>>): void {
+  const replaced = Object.entries(model.network?.replaces ?? {}).find(([name]) => Object.hasOwn(given, name))
+  if (replaced === undefined || !hasNetwork(values) || Object.keys(model.parameters).every((name) => name in given))
     return
   const reason = replacedBy(...replaced)
   throw new ParameterError(`Model "${model.name}": ${reason}`, { reason })
@@ -196,8 +196,8 @@ const points = new WeakMap<object, ParameterValues>()
  * Like `resolveParameters`, but does not read and check again the canonical values of the model's last design point.
  * What a model could change in `resolved` is always new.
  */
-export function resolveAgain(model: Model, inputs: Readonly<Record<string, unknown>>): Resolution {
-  const { values, resolved: built } = resolveFromLatest(model, inputs) ?? resolveAndRemember(model, inputs)
+export function resolveAgain(model: Model, given: Readonly<Record<string, unknown>>): Resolution {
+  const { values, resolved: built } = resolveFromLatest(model, given) ?? resolveAndRemember(model, given)
   // V8 keeps an object that has grown key by key as a hash table, which is slow to read in every event. Its copy has
   // plain fields. A spread would change their hidden class after some runs, and V8 would compile the model again.
   // The parts of a system copy their own parameters.
@@ -206,8 +206,8 @@ export function resolveAgain(model: Model, inputs: Readonly<Record<string, unkno
   return { values, resolved }
 }
 
-function resolveAndRemember(model: Model, inputs: Readonly<Record<string, unknown>>): Resolution {
-  const { values, resolved } = resolveParameters(model, inputs)
+function resolveAndRemember(model: Model, given: Readonly<Record<string, unknown>>): Resolution {
+  const { values, resolved } = resolveParameters(model, given)
   const applied = withFieldsApplied(model, values)
   const checked = Object.keys(values).map((name) => {
     const shared = Object.isFrozen(resolved[name]) ? resolved[name] : undefined
@@ -218,10 +218,10 @@ function resolveAndRemember(model: Model, inputs: Readonly<Record<string, unknow
   return { values, resolved }
 }
 
-function resolveFromLatest(model: Model, inputs: Readonly<Record<string, unknown>>): Resolution | undefined {
+function resolveFromLatest(model: Model, given: Readonly<Record<string, unknown>>): Resolution | undefined {
   const last = latest.get(model)
-  if (last === undefined || last.checked.some(({ name, value }) => inputs[name] !== value)) return undefined
-  if (Object.keys(inputs).length !== last.checked.length) return undefined
+  if (last === undefined || last.checked.some(({ name, value }) => given[name] !== value)) return undefined
+  if (Object.keys(given).length !== last.checked.length) return undefined
   const resolved: Record<string, unknown> = {}
   for (const { name, parameter, applied, shared } of last.checked)
     resolveInto(resolved, name, parameter, applied, shared)
