@@ -7,6 +7,8 @@ export class Counter {
   private readonly clock: Clock
   private total = 0
   private since: number
+  /** @internal Replaces the rate at the end of a run that has gone on after its window. */
+  fixedRate: number | undefined = undefined
 
   constructor(name: string, clock: Clock) {
     this.name = name
@@ -30,7 +32,7 @@ export class Counter {
 
   /** Occurrences per second since the last reset; NaN while no time has passed. */
   get rate(): number {
-    return this.total / (this.clock.now - this.since)
+    return this.fixedRate ?? this.total / (this.clock.now - this.since)
   }
 
   /** Resets the count; the rate is measured from now on. */

@@ -19,6 +19,10 @@ export class TimeWeighted {
   private earlier = 0
   /** @internal Whether `watch` was called, so that a change may schedule events. */
   isWatched = false
+  /** @internal Present if the level is a number of jobs. For those in service, `started` counts the starts. */
+  jobs: { readonly started?: { readonly count: number } } | undefined = undefined
+  /** @internal Replaces the integral in averages at the end of a run that has gone on after its window. */
+  fixedIntegral: number | undefined = undefined
 
   /**
    * @param initial level from now on.
@@ -89,7 +93,12 @@ export class TimeWeighted {
 
   /** Average level over the time from the last reset (or the construction) to now; NaN while no time has passed. */
   get mean(): number {
-    return this.integral / (this.clock.now - this.since)
+    return this.averagedIntegral / (this.clock.now - this.since)
+  }
+
+  /** @internal The integral, for an average over several levels or a ratio of two. */
+  get averagedIntegral(): number {
+    return this.fixedIntegral ?? this.integral
   }
 
   /** Integral of the level over time in seconds, from the last reset to now. */

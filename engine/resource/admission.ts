@@ -119,7 +119,7 @@ export abstract class Admission implements Servers {
    * there have been no servers.
    */
   get utilisation(): number {
-    return this.busy.integral / this.staffed.integral
+    return this.busy.averagedIntegral / this.staffed.averagedIntegral
   }
 
   /** Queue length over time. */

@@ -257,6 +257,7 @@ export class Locks<O = unknown, K = unknown> {
     this.name = name
     this.victim = victim ?? ((circle) => this.youngestOf(circle))
     this.queue = sim.timeWeighted(`${name}.queue`)
+    this.queue.jobs = {}
     this.wait = sim.waits(`${name}.wait`)
     this.deadlocks = sim.counter(`${name}.deadlocks`)
     sim.inspected(this)

@@ -109,6 +109,8 @@ export class ProcessorSharing {
     this.busy = sim.timeWeighted(`${name}.busy`)
     this.queue = sim.timeWeighted(`${name}.queue`)
     this.wait = sim.waits(`${name}.wait`)
+    this.busy.jobs = { started: this.wait }
+    this.queue.jobs = {}
     sim.inspected(this)
   }
 

@@ -4,7 +4,7 @@
  * @module
  */
 import { checkOptions, type OptionNames } from '../../engine/index.ts'
-import { defaultWindows } from './model/default-window.ts'
+import { defaultWindows } from './model/plan.ts'
 import type { Metrics } from './metrics/metric.ts'
 import type { Model } from './model/declaration.ts'
 import type { Parameters, PlainValue } from './parameters/parameter.ts'

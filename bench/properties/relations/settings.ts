@@ -1,6 +1,6 @@
 // Random settings from the parameters that a model declares, and their runs.
 import { usersPolicies } from '../../../models/framework/catalogue/every-model/stored-settings.ts'
-import { steadyWindow } from '../../../models/framework/model/default-window.ts'
+import { steadyWindow } from '../../../models/framework/model/steady-window.ts'
 import { idleSettings } from '../../../models/framework/model/idle.ts'
 import { ParameterError, resolveParameters } from '../../../models/framework/model/resolve.ts'
 import { hasNetwork, isOfNetwork } from '../../../models/framework/network/stated.ts'

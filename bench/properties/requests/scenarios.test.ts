@@ -199,7 +199,7 @@ describe('a log of a request each second for a minute', () => {
     }
     const { runs } = await sweep(write('last', calm.with(59, [59.5, 30]), { system, run: { horizon: 'Infinity' } }))
     expect(runs[0]!.responses['web.meanTime']).toBeCloseTo((59 * 0.5 + 30) / 60, 9)
-    // The log is replayed from its first arrival, and the end is noticed within 0.025 % of its time.
+    // The log is replayed from its first arrival.
     expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(60 / (59 + 30), 3)
   })
 
@@ -214,7 +214,8 @@ describe('a log of a request each second for a minute', () => {
     const faults = [{ kind: 'pause', parts: 'db', at: '50s' }]
     const { runs } = await sweep(write('hung', calm, { system, faults, run: { horizon: 'Infinity', replications: 2 } }))
     expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(50 / 60, 9)
-    expect(runs[0]!.remarks).toContainEqual(expect.objectContaining({ kind: 'censored', subject: 'clients' }))
+    expect(runs[0]!.remarks).toContainEqual(expect.objectContaining({ kind: 'hanging', subject: 'clients' }))
+    expect(runs[0]!.responses['clients.success']).toBeCloseTo(50 / 60, 9)
   })
 
   it('has the time of a job whose caller has given up, and rates until then if the horizon is Infinity', async () => {
@@ -323,8 +324,7 @@ describe('a log of a request each second for a minute', () => {
     }
     const { runs } = await sweep(write(name, batch, { system, run: { replications: 2 } }))
     expect(runs[0]!.responses['clients.meanLatency']).toBeCloseTo(10.5 * 0.3, 9)
-    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(3, 9)
-    expect(runs[0]!.remarks).toContainEqual(expect.objectContaining({ kind: 'misleading', subject: 'throughput' }))
+    expect(runs[0]!.responses['clients.throughput']).toBeCloseTo(1 / 0.3, 9)
     // The others make about 1200 requests in those 6 s, with a few events each.
     expect(runs[0]!.events).toBeLessThan(10 * 1200)
   })
@@ -381,7 +381,7 @@ describe('a log of a request each second for a minute', () => {
     it.each([
       ['time-outs', { front: { ...caller, calls: 'db' }, db }, 'clients.throughput', 9 / 5],
       ['time-outs-and-timers', { front: { ...caller, calls: 'pick' }, ...timers }, 'clients.throughput', 9 / 5],
-      ['queue-and-timers', { front: { part: 'queue', calls: 'pick' }, ...timers }, 'front.done', 9],
+      ['queue-and-timers', { front: { part: 'queue', calls: 'pick' }, ...timers }, 'front.done', 9 / 0.9],
     ])('does not measure the wait for the work that hangs: %s', async (name, parts, metric, rate) => {
       const system = { clients: { part: 'open-clients', rate: `trace(${name}.csv time)`, calls: 'front' }, ...parts }
       const { runs } = await sweep(write(name, batch, { system, faults, run: { replications: 2 } }))
@@ -411,7 +411,6 @@ describe('a log of a request each second for a minute', () => {
       scaler: { part: 'autoscaler', scales: 'web', min: 1, max: 1 },
     }
     const { summary } = await sweep(write('whole', calm, { system, run: { horizon: 'Infinity' } }))
-    // The end is noticed within 0.025 % of its time.
     expect(summary.find(({ metric }) => metric === 'clients.throughput')!.estimate).toBeCloseTo(60 / 120, 3)
     expect(summary.flatMap(({ flags }) => flags).filter((flag) => flag === 'SHORT')).toEqual([])
   })

@@ -8,7 +8,7 @@
  */
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { Claim, Claims, OrderClaim, Setting } from '../../../models/framework/model/claims/claim.ts'
-import { steadyWindow } from '../../../models/framework/model/default-window.ts'
+import { steadyWindow } from '../../../models/framework/model/steady-window.ts'
 import { checkClaim, isRare, settingsOf } from '../../../models/framework/model/claims/check-claim.ts'
 import { resolveParameters } from '../../../models/framework/model/resolve.ts'
 import { inBaseUnits } from '../../../models/framework/run-length/run-length.ts'

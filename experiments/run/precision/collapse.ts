@@ -85,7 +85,7 @@ const noiseOfQuarter = ({ events, warmUp, horizon }: RunRecord): number =>
 const leastPace = 0.5
 
 /**
- * Whether the queue of a part grows without bound: in every quarter of every run, by far more than chance, and without
+ * Whether the open work of a part grows without bound: in every quarter of every run, by far more than chance, and without
  * slowing down. Not if the model knows of a steady state that the runs are too short for.
  */
 function growsSteadily(model: Model, part: string, runs: Runs): boolean {
@@ -95,16 +95,20 @@ function growsSteadily(model: Model, part: string, runs: Runs): boolean {
   })
   const all = steps.flat()
   const [early, late] = [0, 2].map((i) => average(steps.map((ofRun) => ofRun[i]!)))
-  const endsWithQueue = ({ remarks = [] }: RunRecord): boolean =>
-    remarks.some(({ kind, subject, biases }) => kind === 'censored' && !biases && partOf(model, subject) === part) &&
+  const endsWithBacklog = ({ remarks = [] }: RunRecord): boolean =>
+    remarks.some(({ kind, subject }) => kind === 'censored' && partOf(model, subject) === part) &&
     !remarks.some(({ kind }) => kind === 'short')
   return (
     late! > leastPace * early! &&
-    average(all) > (3 * noiseOfQuarter(runs[0]!)) / Math.sqrt(all.length) &&
+    (strands(part, runs) || average(all) > (3 * noiseOfQuarter(runs[0]!)) / Math.sqrt(all.length)) &&
     all.every((step) => step > 0) &&
-    runs.every(endsWithQueue)
+    runs.every(endsWithBacklog)
   )
 }
+
+/** Whether some messages of a queue never end. Unlike a waiting line, their number does not rise and fall by chance. */
+const strands = (part: string, runs: Runs): boolean =>
+  runs.every(({ remarks = [] }) => remarks.some(({ subject, isStranded }) => isStranded && subject === part))
 
 /**
  * Notes on the metrics of the parts that have collapsed, or that wait for a queue that grows without bound.
@@ -122,11 +126,16 @@ export function collapseNotes(
     .filter((part) => growsSteadily(model, part, runs) && !isExplained(part))
   const waitsForQueue = (part: string): boolean =>
     growing.some((one) => awaitedBy([part], model.system?.parts ?? {}).has(one))
-  return metrics.flatMap(({ name, derived }): PointNote[] => {
+  // Stranded messages are delivered again and again, so the load of the parts behind their queue grows too.
+  const stranding = growing.filter((part) => strands(part, runs))
+  const flooded = awaitedBy(stranding, model.system?.parts ?? {})
+  return metrics.flatMap(({ name, derived, unit, kind }): PointNote[] => {
     if (derived !== undefined) return []
     const part = partOf(model, name)
     const note = { point: runs[0]!.point, metric: name, flag: 'OVERLOADED' } as const
     if (collapsed.has(part)) return [{ ...note, collapsed: collapsed.get(part)! }]
+    const isBounded = kind === 'utilisation' || (stranding.includes(part) && unit === '1/s')
+    if (flooded.has(part) && !isBounded) return [note]
     return waitsForQueue(part) ? [{ ...note, collapsed: runs.length, ifUnsettled: true }] : []
   })
 }

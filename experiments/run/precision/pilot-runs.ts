@@ -1,4 +1,18 @@
-import { countRuns, type DesignPoint, type PlanSettings, type RunSpec, specOf } from '../../study/design/plan.ts'
+import type { Simulation } from '../../../engine/index.ts'
+import type { Model } from '../../../models/framework/model/definition.ts'
+import { simulate } from '../../../models/framework/model/simulate.ts'
+import { rounded } from '../../../models/framework/run-length/sufficient-window.ts'
+import {
+  countRuns,
+  type DesignPoint,
+  planSettings,
+  type PlanSettings,
+  pointsOf,
+  type RunSpec,
+  specOf,
+} from '../../study/design/plan.ts'
+import type { PlannedStudy } from '../../study/planned.ts'
+import type { SeriesRule } from '../../study/run-settings/series-runs.ts'
 import { runId } from '../../study/design/run-id.ts'
 
 /** Pilot replications of each design point: enough to average the noise of one out. */
@@ -30,4 +44,26 @@ export function pilotSpecs(
       return { ...spec, id: runId({ ...settings, ...spec, intervals }), intervals }
     }),
   )
+}
+
+/** The ends of the replications differ, so a series lasts this many times as long as the first. */
+const endMargin = 1.25
+
+/** The runs of the time series of a study. Where a run ends by itself, the first is simulated here to find their horizon. */
+export function seriesSpecs(study: PlannedStudy, rule: SeriesRule): RunSpec[] {
+  const settings = planSettings(study)
+  const points = pointsOf(study)
+  countRuns(rule, points)
+  return points.flatMap((point) => {
+    const first = specOf(settings, point, 0)
+    const horizon = first.horizon < Infinity ? first.horizon : rounded(endMargin * endOf(study.model, first), 1)
+    return pilotSpecs({ ...settings, horizon, windows: {} }, [point], rule)
+  })
+}
+
+/** When a run ends, s; 1 if it takes no time. */
+function endOf(model: Model, run: RunSpec): number {
+  let sim: Simulation | undefined
+  simulate(model, run, { begins: (begun) => (sim = begun) })
+  return sim!.now || 1
 }

@@ -12,6 +12,7 @@ import type { RunRecord, RunWindow } from '../../../analysis/record.ts'
 import { gravestState, stateOf } from '../../../analysis/state.ts'
 import { summarise, type SummaryRow } from '../../../analysis/summary.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
+import { inWholeGrains } from '../../../models/framework/model/plan.ts'
 import type { DesignPoint } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
@@ -53,8 +54,9 @@ export function nextEffort(
   if (gravestState(rows) !== 'rough') return undefined
 
   function lengthened(): Effort | undefined {
-    const longer = mayLengthen(study, runs) ? longerWindowOf(runs, hasFlag(flags, 'SHORT')) : undefined
-    if (longer === undefined) return undefined
+    const advised = mayLengthen(study, runs) ? longerWindowOf(runs, hasFlag(flags, 'SHORT')) : undefined
+    if (advised === undefined) return undefined
+    const longer = inWholeGrains(study.model, point.parameters, advised)
     const events = (replications.min * eventsPerRun * longer.horizon) / window.horizon
     return events <= eventBudget ? { window: { ...window, ...longer }, replications: replications.min } : undefined
   }

@@ -2,7 +2,8 @@
 import { directionOf, mayBeShare } from '../../../analysis/metric-kind.ts'
 import type { MetricDescription, RunRecord, RunWindow } from '../../../analysis/record.ts'
 import { unsettledBacklogs } from '../../../analysis/settling.ts'
-import { steadyRateOf } from '../../../models/framework/model/default-window.ts'
+import { inWholeGrains } from '../../../models/framework/model/plan.ts'
+import { steadyRateOf } from '../../../models/framework/model/steady-window.ts'
 import { resolvedPoint } from '../../../models/framework/model/resolve.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import { collapsedParts } from './collapse.ts'
@@ -48,7 +49,12 @@ export function longerWindow(
   if (isBacklogged && !recovers && !isScaling) return undefined
   // A run that is too costly for even one full step is doubled, so that it still gets a longer warm-up.
   const times = 4 * events <= mostEvents ? 4 : steps === 0 ? 2 : undefined
-  return times && { ...window, warmUp: window.horizon, horizon: times * window.horizon }
+  if (times === undefined) return undefined
+  return inWholeGrains(model, runs[0]!.parameters, {
+    ...window,
+    warmUp: window.horizon,
+    horizon: times * window.horizon,
+  })
 }
 
 /** Whether the metrics mean the same in longer runs. A total or a maximum would grow with them. */

@@ -13,11 +13,11 @@ import { many } from '../../../analysis/words.ts'
 import { refinementText } from '../../../models/framework/metrics/remark.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'
 import { computedOf, withComputed } from '../../study/metrics/derived-metrics.ts'
-import { planSettings, pointsOf, type RunSpec, withoutFiles } from '../../study/design/plan.ts'
+import { pointsOf, type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import type { Executor } from '../executor/executor.ts'
 import { AtOneDetail } from '../precision/one-detail.ts'
-import { pilotSpecs } from '../precision/pilot-runs.ts'
+import { seriesSpecs } from '../precision/pilot-runs.ts'
 import { type Sampler, samplerOf, StudySampler } from '../precision/sampler.ts'
 import type { Journal } from '../store/journal.ts'
 import { isOfShard, type Shard } from '../store/shard.ts'
@@ -102,7 +102,7 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   const { sampler = samplerOf(sampledStudy) } = options
   const estimated = sampler instanceof StudySampler ? sampler : undefined
   const theory = options.theory ?? (estimated && theoryValues(study.model, points, study.description.control))
-  const seriesSpecs = seriesRule === undefined ? [] : pilotSpecs(planSettings(study), points, seriesRule)
+  const ofSeries = seriesRule === undefined ? [] : seriesSpecs(study, seriesRule)
   // A metric with too many levels ends the study at once, and not after all runs.
   const levels = new SeenLevels(study.description.metrics)
   const onRun: StudyOptions['onRun'] = (run, ...counts) => {
@@ -113,7 +113,7 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   // A search compares single design points, each at the detail that it needs.
   const uniform = estimated && new AtOneDetail(study, estimated, options.leastDetail)
   const allRunsDone =
-    (await rounds.all(uniform ?? sampler)) && (await rounds.execute(uniform?.inPlaceOf(seriesSpecs) ?? seriesSpecs))
+    (await rounds.all(uniform ?? sampler)) && (await rounds.execute(uniform?.inPlaceOf(ofSeries) ?? ofSeries))
   const detail = uniform?.detail
   for (const [name, one] of Object.entries(detail ?? {})) options.notice?.(refinementText(name, one))
   const isComplete = allRunsDone && options.shard === undefined
@@ -153,7 +153,7 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   if (seriesRule === undefined) return { ...outcome, findings }
   return {
     ...outcome,
-    findings: { ...findings, series: seriesRows(findings.description, rounds.records(uniform.inPlaceOf(seriesSpecs))) },
+    findings: { ...findings, series: seriesRows(findings.description, rounds.records(uniform.inPlaceOf(ofSeries))) },
   }
 }
 

@@ -21,7 +21,7 @@ const mostMarked = 4
 function faultsAt(model: Model, point: Assignment): { from: number; to: number; text: string }[] {
   const { resolved } = resolveParameters(model, point)
   const listed = [resolved['faults'], resolved['network.faults']].filter(Array.isArray).flat() as Fault[]
-  const outage = model.laws?.outage?.(resolved)
+  const { faults: scripted = [] } = model.laws?.script?.(resolved) ?? {}
   const once = listed.flatMap((fault) =>
     episodesOf(fault, Number(resolved['intensity'] ?? 1))
       .filter(({ recurs }) => recurs !== true)
@@ -31,7 +31,7 @@ function faultsAt(model: Model, point: Assignment): { from: number; to: number; 
         text: nouns[fault.kind] ?? fault.kind,
       })),
   )
-  return outage === undefined ? once : [...once, { ...outage, text: 'outage' }]
+  return [...once, ...scripted.flatMap(({ from, to, label }) => (label === undefined ? [] : { from, to, text: label }))]
 }
 
 /** The marks of the faults in a time series. There are none unless all design points with faults have them at the same times. */

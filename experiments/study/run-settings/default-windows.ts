@@ -1,6 +1,6 @@
 import type { StudyDescription } from '../../../analysis/record.ts'
 import { declaredAdded } from '../../../models/framework/model/added.ts'
-import { defaultWindows, type StatedWindow } from '../../../models/framework/model/default-window.ts'
+import { defaultWindows, type StatedWindow } from '../../../models/framework/model/plan.ts'
 import { resolvedPoint } from '../../../models/framework/model/resolve.ts'
 import { scenarioOf } from '../../../models/framework/model/scenario.ts'
 import { type Episode, lastChange } from '../../../models/framework/run-length/episodes.ts'

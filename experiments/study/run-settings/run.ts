@@ -9,7 +9,7 @@ import type { PrecisionTarget, ReplicationRule, StudyDescription, WarmUpRule } f
 import type { Model } from '../../../models/framework/model/definition.ts'
 import { metricNamed } from '../../../models/framework/metrics/percentiles.ts'
 import { parseQuantity } from '../../../models/framework/values/quantity.ts'
-import type { StatedWindow } from '../../../models/framework/model/default-window.ts'
+import type { StatedWindow } from '../../../models/framework/model/plan.ts'
 import { windowsOf } from './default-windows.ts'
 import { didYouMean } from '../../../models/framework/values/suggest.ts'
 import { ValueProblem } from '../../../models/framework/values/value-problem.ts'
@@ -60,13 +60,8 @@ export function readRun(
     const advice = given ? ofHorizon : ` The warm-up is ${origin}; "warmUp" under "run" changes it.`
     throw place.at(run.horizon === undefined ? 'warmUp' : 'horizon').error(problem + advice)
   }
-  const windowsAt = (points: Parameters<typeof windowsOf>[1]) => {
-    const window = windowsOf(model, points, stated, refuse, given?.rule === 'mser-5')
-    if (run.series === undefined || window.horizon < Infinity) return window
-    const message =
-      'A time series needs runs with a horizon, and these runs have no horizon. Give a "horizon" under "run"'
-    throw place.at('series').error(message)
-  }
+  const windowsAt = (points: Parameters<typeof windowsOf>[1]) =>
+    windowsOf(model, points, stated, refuse, given?.rule === 'mser-5')
   // Reported with the problems of the other keys, where it does not depend on the design points.
   if (given !== undefined && run.horizon !== undefined) windowsAt([])
   // The number of the model may be odd, which would leave one run without its twin.

@@ -73,7 +73,7 @@ describe('the default window', () => {
     ['a late crash that lasts', { ...station('50/s'), ...crash('20min', {}) }, '0 1800 T'],
     ['an outage from the start', { model: 'rpc/retries', fix: { outageLength: '2s' } }, '0 220 T'],
     ['a fixed number of calls', { model: 'rpc/retries', fix: { calls: 200 } }, '0 86400'],
-    ['whole cycles of a load that repeats', pool('steps(1/s for 50min, 9/s for 10min, repeat)'), '20 3620'],
+    ['whole cycles of a load that repeats', pool('steps(1/s for 50min, 9/s for 10min, repeat)'), '3600 7200'],
     ['a trace of work under a steady load', pool('1/s', { cpu: 'trace(work.csv)' }), '20 420'],
     ['a trace of work at the rate of its part', behindWeb, '60 860'],
     ['a steady state under a fault that never ends', { ...station('50/s'), ...crash('0s', {}) }, '60 660'],

@@ -1,6 +1,6 @@
 import type { StudyDescription } from '../../../analysis/record.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
-import type { StatedWindow } from '../../../models/framework/model/default-window.ts'
+import type { StatedWindow } from '../../../models/framework/model/plan.ts'
 import { noSuchMetric } from '../../../models/framework/metrics/percentile-hints.ts'
 import { usualMetrics } from '../../../models/framework/metrics/metric.ts'
 import { metricNamed } from '../../../models/framework/metrics/percentiles.ts'

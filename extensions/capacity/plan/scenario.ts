@@ -10,7 +10,7 @@ import { rolloutTime } from '../../../models/framework/systems/capacity/time-sca
 import { activeFaults } from '../../../models/framework/systems/parts/faults-of-system.ts'
 import type { Values } from '../../../models/framework/model/load.ts'
 import type { PartKind } from '../../../models/framework/systems/parts/part.ts'
-import { steadyWindow } from '../../../models/framework/model/default-window.ts'
+import { steadyWindow } from '../../../models/framework/model/steady-window.ts'
 import { resolvedPoint } from '../../../models/framework/model/resolve.ts'
 import { isCodeBox } from '../../../experiments/study/system/code-box.ts'
 import type { Assignment } from '../../../experiments/study/factors/design.ts'

@@ -1,6 +1,7 @@
 /** How long the runs of one setting of a search have to be, and the longer windows that its default runs may get. */
 import type { RunRecord, RunWindow } from '../../../analysis/record.ts'
-import { steadyRateOf } from '../../../models/framework/model/default-window.ts'
+import { inWholeGrains } from '../../../models/framework/model/plan.ts'
+import { steadyRateOf } from '../../../models/framework/model/steady-window.ts'
 import { resolvedPoint } from '../../../models/framework/model/resolve.ts'
 import type { SlowTime } from '../../../models/framework/run-length/slow-times.ts'
 import { type Need, needOfRun, sufficientWindow } from '../../../models/framework/run-length/sufficient-window.ts'
@@ -68,7 +69,8 @@ export class RunLength {
     if (this.#isFixed || this.followsScript) return undefined
     const need = this.attainableNeed
     const longer = need && sufficientWindow(need, (window.horizon * mostEvents) / Math.max(1, runs[0]!.events))
-    if (longer !== undefined && longer.horizon >= 2 * window.horizon) return longer
+    if (longer !== undefined && longer.horizon >= 2 * window.horizon)
+      return inWholeGrains(this.#model, this.#parameters, longer)
     const next = longerWindow(this.#model, runs, window, this.#steps)
     if (next !== undefined) this.#steps++
     return next

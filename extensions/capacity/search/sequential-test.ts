@@ -21,7 +21,7 @@ import {
 } from '../../../analysis/judge.ts'
 import { type RunRecord, type RunRemark, type TheoryValue, type MetricDescription } from '../../../analysis/record.ts'
 import { type PointNote, summarise, type SummaryRow } from '../../../analysis/summary.ts'
-import { type ChosenWindow, defaultWindows } from '../../../models/framework/model/default-window.ts'
+import { type ChosenWindow, defaultWindows } from '../../../models/framework/model/plan.ts'
 import {
   isBiased,
   isShort as isShortFor,

@@ -7,6 +7,7 @@ import {
   cycling,
   fading,
   firstWave,
+  goneAfter,
   lastingWave,
   longThinking,
   type SlowTime,
@@ -48,6 +49,8 @@ export interface Workload {
   readonly latency: number
   /** The most requests that can wait; undefined if a policy decides. */
   readonly queueLimit: number | undefined
+  /** Present if a controller sizes the threads: the time between its decisions, s, and the largest size. */
+  readonly growth?: { readonly interval: number; readonly most: number }
 }
 
 /** The time for which a request occupies the busiest resource as a whole, s. */
@@ -97,6 +100,24 @@ function ofOpenLoop({ demands, latency, queueLimit = 0 }: Workload, rate: number
   return [...queues, { ...fading('the time of a request', latency), measure: 10 * latency }]
 }
 
+/** The requests that start per second, at most. */
+function highestRate(workload: Workload): number {
+  const { clients } = workload
+  return 'rate' in clients ? clients.rate : clients.number / cycleTime(workload, clients)
+}
+
+/**
+ * The time that a controller takes if it adds one thread with each decision. The backlog of that time makes it overshoot,
+ * to twice the threads that the load keeps busy.
+ */
+function growing(workload: Workload): SlowTime[] {
+  const { clients, growth, latency } = workload
+  if (growth === undefined) return []
+  const rate = Math.min(highestRate(workload), 1 / bottleneck(workload))
+  const threads = Math.min(growth.most, 'rate' in clients ? Infinity : clients.number, 2 * rate * latency)
+  return [goneAfter('the growth of the pool', Math.floor(threads) * growth.interval)]
+}
+
 /** The laws that follow from the workload of a model. */
 export function paceOf<P>(
   workloadOf: (p: P) => Workload,
@@ -104,11 +125,7 @@ export function paceOf<P>(
   return {
     load: (p) => leastLoad(workloadOf(p)),
     saturates: (p) => leastLoad({ ...workloadOf(p), queueLimit: Infinity }) > 1,
-    jobTimes: (p) => timeScales(workloadOf(p)),
-    steadyRate(p) {
-      const workload = workloadOf(p)
-      const { clients } = workload
-      return 'rate' in clients ? clients.rate : clients.number / cycleTime(workload, clients)
-    },
+    jobTimes: (p) => [timeScales, growing].flatMap((timesOf) => timesOf(workloadOf(p))),
+    steadyRate: (p) => highestRate(workloadOf(p)),
   }
 }

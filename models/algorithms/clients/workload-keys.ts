@@ -1,5 +1,6 @@
 /** The parameters and metrics of a `Workload`, and what it leaves of a model's closed forms and laws. */
 import { type Law, mostLevels } from '../../../engine/index.ts'
+import { sourcesIn } from '../../framework/model/scenario.ts'
 import {
   type ArrivalPattern,
   count,
@@ -206,7 +207,7 @@ function withVisits(p: Partial<WorkloadSettings>, times: readonly SlowTime[]): S
 
 type LawsOfLoad<P> = Pick<
   Laws<P, never>,
-  'load' | 'saturates' | 'queues' | 'jobTimes' | 'slow' | 'steadyRate' | 'independent'
+  'load' | 'saturates' | 'queues' | 'jobTimes' | 'slow' | 'steadyRate' | 'independent' | 'script'
 >
 
 /**
@@ -233,6 +234,7 @@ export function forAnyWorkload<P extends object>(laws: LawsOfLoad<P>, forMixing 
   }
   return {
     ...laws,
+    script: (p) => ({ sources: sourcesIn(p), ...laws.script?.(p) }),
     ...(load && { load: loadOf }),
     ...(saturates && { saturates: steady(saturates, false) }),
     ...(queues && { queues: steady(queues, []) }),

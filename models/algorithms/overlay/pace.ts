@@ -55,14 +55,14 @@ export function overlayPace<P extends RunningParameters>(
   return {
     steadyRate,
     endsAt,
-    defaultEnd: (p) => (p.lookups === defaultLookups && endsAt(p) < Infinity ? endsAt(p) : undefined),
+    script: (p) => ({ warmsUp: true, defaultEnd: p.lookups === defaultLookups ? endsAt(p) : Infinity }),
     jobTimes(p) {
       const overlay = maintained(p)
       return overlay === undefined ? [] : ageing(overlay)
     },
     scripted: (p, warmUp) => p.protocol === 'running' && p.joinPhase > warmUp,
-    overrides(p, { warmUp, horizon, terminating }) {
-      if (terminating && horizon < Infinity && p.lookups === defaultLookups && endsAt(p) < Infinity)
+    overrides(p, { warmUp, horizon, coversScript }) {
+      if (coversScript && p.lookups === defaultLookups && endsAt(p) < Infinity)
         return { parameters: { lookups: Infinity } }
       // Lookups that would run out within the warm-up go on: until the horizon, or else for as many again.
       // The end of a Poisson process may come four standard deviations early.

@@ -11,8 +11,8 @@
  */
 import type { Counter, First, ProcessBody, Simulation, Tally, Waitable } from '../../../engine/index.ts'
 import { Quantiles, timedOut } from '../../../engine/index.ts'
-import { type Cohort, newCohort } from './cohort.ts'
 import { OpenRequests } from './open-requests.ts'
+import { type Cohort, openWorkOf } from './open-work.ts'
 import type { Account } from './remarks.ts'
 import { type AccountLog, type DetailNames, requestLogOf } from './request-log.ts'
 import { onRunEnd } from './run-end.ts'
@@ -53,6 +53,8 @@ export interface AccountOptions {
   readonly metrics?: readonly string[]
   /** @internal Its runs may go on after the last request has begun, and that time does not count for the goodput. */
   readonly drains?: boolean
+  /** @internal Set if it counts the messages of a queue, whose callers have had their answer. */
+  readonly ofMessages?: true
   /** @internal What the model adds to the row of each request, through `log`. */
   readonly details?: DetailNames
   /** The names of its statistics. Default: `NAME.latency` and `NAME.succeeded`. */
@@ -134,7 +136,7 @@ export class RequestAccount {
   judges: readonly RequestAccount[] = [this]
   /** @internal Present if the requests of the run are logged, unless this is the account of a class. */
   log: AccountLog | undefined
-  /** @internal Present in a terminating run. */
+  /** @internal Present in the run of a scenario. */
   readonly cohort: Cohort | undefined
   private readonly sim: Simulation
   private readonly options: AccountOptions
@@ -166,8 +168,12 @@ export class RequestAccount {
     this.succeeded = sim.counter(succeeded)
     const limit = sloOf(sim, name)
     this.slo = limit === undefined ? undefined : { limit, met: sim.counter(`${name}.withinSlo`) }
-    this.log = requestLogOf(sim)?.add(this, options.details ?? [])
-    this.cohort = newCohort(sim, this, options.overdue === 'lost')
+    this.log = options.ofMessages ? undefined : requestLogOf(sim)?.add(this, options.details ?? [])
+    this.cohort = openWorkOf(sim)?.addCohort(
+      options.ofMessages ? 'messages' : 'requests',
+      this,
+      options.overdue === 'lost',
+    )
     this.adopt(this.latencies)
     sim.onWarmUpEnd(() => {
       const { open, ages, endedTime } = this
@@ -267,13 +273,23 @@ export class RequestAccount {
 
   /** @internal Requests per second that have succeeded within the latency objective; undefined if no time has passed. */
   get goodput(): number | undefined {
-    return this.slo && this.perSecond(this.judges.reduce((sum, { slo }) => sum + slo!.met.count, 0))
+    if (this.slo === undefined) return undefined
+    const met = this.judges.map(({ slo }) => slo!.met)
+    if (this.succeeded.fixedRate !== undefined) return met.reduce((sum, { rate }) => sum + rate, 0)
+    return this.perSecond(met.reduce((sum, { count }) => sum + count, 0))
   }
 
   /** @internal The rate of a number of its requests; undefined if no time has passed. */
   perSecond(count: number): number | undefined {
+    const { fixedRate, count: succeeded } = this.succeeded
+    if (fixedRate !== undefined) return (fixedRate * count) / succeeded || 0
     const time = (this.options.drains ? this.latest : this.sim.now) - this.start.time
     return time > 0 ? count / time : undefined
+  }
+
+  /** @internal */
+  get counters(): Counter[] {
+    return [this.ended, this.succeeded, ...(this.slo ? [this.slo.met] : [])]
   }
 
   /** @internal Declares that other observations are its latencies too, and returns them. */
@@ -317,7 +333,7 @@ export class RequestAccount {
   }
 
   private close(hasScript = false): Account {
-    const { overdue = 'slow', total, metrics = [] } = this.options
+    const { overdue = 'slow', total, metrics = [], ofMessages = false } = this.options
     const { lostAge = Infinity, hung = 0 } = overdue === 'lost' ? this.writeOff() : {}
     const unfinished = total === undefined ? 0 : total - this.begun + this.open - hung
     const oldest = Math.max(0, this.sim.now - this.bySendTime.since)
@@ -327,7 +343,7 @@ export class RequestAccount {
       hung,
       overdue: unfinished || this.olderThanWarmUp(lostAge) || this.heldUp(lostAge, hasScript),
       longest: Math.max(this.slowest, oldest),
-      edges: { ended: this.ended.count, oldest, isCarried: this.isCarried(), total, metrics },
+      edges: { ended: this.ended.count, oldest, isCarried: this.isCarried(), total, metrics, ofMessages },
     }
   }
 
@@ -339,6 +355,7 @@ export class RequestAccount {
   private writeOff(): { lostAge?: number; hung?: number } {
     const { sim, start, slowest, slowestSuccess, slowestFailure } = this
     const all = [this, ...this.classes]
+    for (const account of all) account.writtenOff = 0
     if (sim.pending === 0) {
       for (const one of all) one.writtenOff = one.open
       return { lostAge: 0, hung: this.open }

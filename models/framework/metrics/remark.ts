@@ -67,6 +67,8 @@ export interface Remark {
   readonly abandonedBy?: readonly string[]
   /** @internal For a backlog: present if it is clearly shorter than it has been, as after a load spike. */
   readonly drains?: true
+  /** @internal For the messages of a queue: present if some have been delivered for most of the run, and have not ended. */
+  readonly isStranded?: true
   /** @internal In a terminating run: present if it is about the jobs that are open at the horizon. */
   readonly atEndOfWindow?: true
   /** In a terminating run: the metrics that it does not affect, since their requests were followed to their end. */

@@ -34,6 +34,7 @@ export interface Account {
     readonly isCarried: boolean
     /** See `AccountOptions`. */
     readonly total: number | undefined
+    readonly ofMessages: boolean
     readonly metrics: readonly string[]
   }
 }
@@ -43,6 +44,8 @@ interface Measured {
   readonly warmUp: number
   readonly horizon: number
   readonly endedByItself: boolean
+  /** The waits in progress at its start, if a cycle leaves them to the next. */
+  readonly carried?: readonly Censored[]
 }
 
 /**
@@ -62,7 +65,8 @@ export function remarksOn(
   measured: Measured = { warmUp: 0, horizon: sim.now, endedByItself: false },
 ): Remark[] {
   const report = sim.inspect()
-  const waitRemarks = remarksOnWaits?.(report.censored) ?? notableQueues(report.censored, sim.monitors).map(stillWaits)
+  const censored = report.censored.filter((queue) => !isCarried(queue, measured.carried))
+  const waitRemarks = remarksOnWaits?.(censored) ?? notableQueues(censored, sim.monitors).map(stillWaits)
   const waits = waitRemarks.map((remark) => withSpared(remark, report.censored, accounts))
   // A backlog says more than the requests that wait for it.
   const isExplained = ({ source, edges }: Account): boolean =>
@@ -85,6 +89,13 @@ export function remarksOn(
   ]
 }
 
+/** Whether a queue is as long as it was a whole number of cycles ago, within three standard deviations of two Poisson counts. */
+function isCarried(now: Censored, carried: readonly Censored[] = []): boolean {
+  const before = carried.find(({ statistic }) => statistic === now.statistic)?.waiting
+  if (before === undefined) return false
+  return !waitsMatter({ ...now, waiting: now.waiting - before - 3 * Math.sqrt(now.waiting + before) })
+}
+
 /** With less success than this, clients may escape a backlog only by giving up on it. */
 const leastSuccess = 0.95
 
@@ -101,7 +112,8 @@ function withSpared(remark: Remark, censored: readonly Censored[], accounts: rea
 
 function stillOpen({ source, overdue, longest, edges }: Account, { warmUp, horizon }: Measured): Remark {
   const { ended, oldest = longest, total, metrics: biases = [] } = edges ?? {}
-  const remark = { kind: 'censored', subject: source, biases } as const
+  const isStranded = edges?.ofMessages === true && 2 * oldest > horizon - warmUp
+  const remark = { kind: 'censored', subject: source, biases, ...(isStranded && { isStranded }) } as const
   if (total !== undefined) {
     const text = `${overdue} of ${total} ${source} have not finished at the end of the run. The times leave them out, and are too low: give a longer horizon, such as ${twoDigits(4 * horizon)} s.`
     return { ...remark, text }

@@ -9,13 +9,6 @@ export interface Backlog {
   integral(): number
 }
 
-/** @internal A part that answers its callers before it has done their jobs. */
-export interface MessageQueue {
-  readonly name: string
-  /** The number of jobs that it has accepted and not finished. */
-  unfinished(): number
-}
-
 /** What a part does at the end of a run. */
 export interface RunEnd {
   /**
@@ -25,10 +18,6 @@ export interface RunEnd {
   closeAccount?(hasScript?: boolean): Account
   /** @internal The requests that are open at it. Their course shows whether the run has settled. */
   readonly backlog?: Backlog
-  /** @internal The end of a log waits for its messages. */
-  readonly messageQueue?: MessageQueue
-  /** @internal After a log, the part starts no work of its own while no request or message is open. */
-  pauseBackgroundWork?(isPaused: boolean): void
   /** The part's warnings about a run that has come to its end. It may throw, and the run then fails. */
   remarks?(hasScript?: boolean): readonly Remark[]
   /**
@@ -59,13 +48,6 @@ export const hasAccounts = (sim: Simulation): boolean =>
   (ends.get(sim) ?? []).some((end) => end.closeAccount !== undefined)
 
 export const openRequestsIn = (sim: Simulation): Backlog[] => (ends.get(sim) ?? []).flatMap((end) => end.backlog ?? [])
-
-export const messageQueuesIn = (sim: Simulation): MessageQueue[] =>
-  (ends.get(sim) ?? []).flatMap((end) => end.messageQueue ?? [])
-
-export function pauseBackgroundWork(sim: Simulation, isPaused: boolean): void {
-  for (const end of ends.get(sim) ?? []) end.pauseBackgroundWork?.(isPaused)
-}
 
 export function auditParts(sim: Simulation): void {
   for (const end of ends.get(sim) ?? []) end.audit?.()

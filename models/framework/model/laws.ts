@@ -42,7 +42,12 @@ export interface Laws<P, Name extends string> extends Pace<P> {
   /** For a fixed number of requests that does not suit the warm-up of a run: the parameters or the warm-up to use instead. */
   overrides?(
     p: P,
-    run: Window & { readonly intervals?: number; readonly terminating?: true },
+    run: Window & {
+      readonly intervals?: number
+      readonly terminating?: true
+      /** @internal Whether the run covers a scenario or cycles, so that its requests must last until its end. */
+      readonly coversScript?: boolean
+    },
   ): { readonly parameters?: Readonly<Record<string, number>>; readonly warmUp?: number }
   /** Whether the model does a fixed amount of work at these parameters, and then ends: all of such a run should be measured. */
   ends?(p: P): boolean
@@ -51,12 +56,8 @@ export interface Laws<P, Name extends string> extends Pace<P> {
    * expected to settle. Where this is undefined, their course has to tell.
    */
   scripted?(p: P, warmUp: number): boolean | undefined
-  /** @internal When an outage that the model's own parameters describe begins and ends, s. A default run covers it. */
-  outage?(p: P): { readonly from: number; readonly to: number } | undefined
-  /** @internal The loads and the faults of a system. A default run covers them. */
+  /** @internal What the model does by the clock. A default run covers it. */
   script?(p: P): Script
-  /** @internal About when a default number of requests runs out, s. It sets only the length of a run, so a scenario replaces it. */
-  defaultEnd?(p: P): number | undefined
   /**
    * Whether the trials of a share, such as calls that may fail, are independent of each other at these parameters. If the
    * event never occurs, its bound then rests on their number alone. It is not used under faults of a network, or if a link is busy.

@@ -1,6 +1,6 @@
 /**
  * The scenario of a setting: what its logs, load patterns and faults do by the clock, and for how long a run has to
- * last to cover that. All of it comes from the parameters. `default-window.ts` makes a window of it.
+ * last to cover that. All of it comes from the parameters. `plan.ts` makes a window of it.
  */
 import type { Duration, Schedule } from '../../../engine/index.ts'
 import { isInert, type SiteFault } from '../network/site-fault.ts'
@@ -8,7 +8,7 @@ import { type ArrivalPattern, isPattern } from '../parameters/arrivals/arrival-k
 import { type ChangingPopulation, isChanging } from '../parameters/arrivals/population.ts'
 import { rowsOfTrace } from '../parameters/data/traced.ts'
 import { loadsIn } from '../parameters/widened.ts'
-import type { Episode } from '../run-length/episodes.ts'
+import type { Episode, Script, Source } from '../run-length/episodes.ts'
 import { meanTime } from '../values/durations.ts'
 import { largest } from '../values/extremes.ts'
 import { toDigits } from '../values/numbers.ts'
@@ -19,46 +19,55 @@ import type { Values } from './load.ts'
 /** What happens by the clock in one setting. */
 export interface Scenario {
   readonly loads: readonly Episode[]
+  /** The faults that begin before the last request arrives, and the others. */
   readonly faults: readonly Episode[]
+  readonly lateFaults: readonly Episode[]
+  /** The time in which each trace of work or of classes is used up under a steady load, s. */
+  readonly passes: readonly number[]
   readonly patterns: readonly ArrivalPattern[]
-  /** Whether some source of requests never stops. */
-  readonly goesOn: boolean
+  /** The sources of jobs that stop, and those that never do. */
+  readonly stopping: readonly Source[]
+  readonly endless: readonly Source[]
+  readonly script: Script
 }
 
 export function scenarioOf(model: Model, p: Values): Scenario {
-  const { laws = {} } = model
-  const script = laws.script?.(p)
-  const { loads = loadsIn(p).map(([, load]) => load), faults: ofParts, sources = loads.length } = script ?? {}
-  const listed: readonly unknown[] = Array.isArray(p['faults']) ? p['faults'] : []
-  const intensity = Array.isArray(p['faults']) ? Number(p['intensity'] ?? 1) : 1
-  const ofHosts = [p['network.faults'] ?? [], ofParts === undefined ? listed : []].flat().filter(isFault)
-  const outage = laws.outage?.(p)
-  const faults = [
-    ...(ofParts ?? []),
-    ...ofHosts.flatMap((fault) => episodesOf(fault, intensity)),
-    ...(outage === undefined ? [] : [{ ...outage, speed: 0 }]),
-  ]
-  const ofLoads = loads.flatMap((load) => episodesOfLoad(load, faults))
-  const stops = ofLoads.flatMap((one) => (one.stops ? one.to : []))
-  // To wait for a fault that comes after the last arrival would only lower the rates. Finite sources stop at an unknown time.
-  const end = stops.length >= Math.max(1, sources) ? largest(stops) : Infinity
+  const script = model.laws?.script?.(p) ?? {}
+  const { sources = sourcesIn(p) } = script
+  const listed = Array.isArray(p['faults']) ? (p['faults'] as unknown[]) : undefined
+  const intensity = listed === undefined ? 1 : Number(p['intensity'] ?? 1)
+  // The script of a system has the faults of its parts.
+  const hostFaults = [p['network.faults'], model.system ? [] : listed].flat().filter(isFault)
+  const faults = [...(script.faults ?? []), ...hostFaults.flatMap((fault) => episodesOf(fault, intensity))]
+  const episodesOfSource = ({ load }: Source): Episode[] => (load === undefined ? [] : episodesOfLoad(load, faults))
+  const loads = sources.flatMap(episodesOfSource)
+  const stopTimes = loads.flatMap(({ stops, to }) => (stops ? to : []))
+  // A finite source stops at an unknown time.
+  const lastArrival = stopTimes.length >= Math.max(1, sources.length) ? largest(stopTimes) : Infinity
+  const hasEnd = (source: Source): boolean => source.isFinite || episodesOfSource(source).some(({ stops }) => stops)
   return {
-    loads: ofLoads.length > 0 ? ofLoads : cyclesOfTraces(model, p),
-    faults: faults.filter(({ from }) => from < end),
-    patterns: loads.filter(isPattern),
-    goesOn: stops.length + (script?.finiteSources ?? 0) < sources,
+    loads,
+    faults: faults.filter(({ from }) => from < lastArrival),
+    lateFaults: faults.filter(({ from }) => from >= lastArrival),
+    passes: loads.length > 0 ? [] : passesOfTraces(model, p, script),
+    patterns: sources.map(({ load }) => load).filter(isPattern),
+    stopping: sources.filter(hasEnd),
+    endless: sources.filter((source) => !hasEnd(source)),
+    script,
   }
 }
 
-/** Under a steady load, a trace of work or of classes is a cycle: each request takes a value, and it starts over after the last. */
-function cyclesOfTraces({ laws = {}, run }: Model, p: Values): Episode[] {
+/** A source for each load pattern among some parameters. */
+export const sourcesIn = (p: object): Source[] => loadsIn(p).map(([, load]) => ({ load }))
+
+/** Each request takes the next value of a trace, which starts over after its last row. */
+function passesOfTraces({ laws = {}, run }: Model, p: Values, script: Script): number[] {
   if (run.horizon === Infinity) return []
   return Object.entries(p).flatMap(([name, value]) => {
     const rows = rowsOfTrace(value)
     if (rows === 0) return []
-    const rate =
-      laws.script?.(p).rateAt(name.split('.')[0]!) || (laws.steadyRate?.(p) ?? laws.queues?.(p)[0]?.rate ?? 0)
-    return rate > 0 ? { from: 0, to: Infinity, recurs: true, period: toDigits(rows / rate, 3) } : []
+    const rate = script.rateAt?.(name.split('.')[0]!) || (laws.steadyRate?.(p) ?? laws.queues?.(p)[0]?.rate ?? 0)
+    return rate > 0 ? toDigits(rows / rate, 3) : []
   })
 }
 
@@ -107,9 +116,9 @@ function episodesOfLoad(load: ArrivalPattern | ChangingPopulation, faults: reado
   return [{ from, to }, ...(last === first ? [] : [{ from: to, to: Infinity }])]
 }
 
-/** The time of a log, s: up to one mean interarrival time after its last arrival, so that a window includes that one. */
+/** The time of a log, s: up to one mean interarrival time after its last arrival. A batch, which arrives at once, has 0. */
 function lengthOfLog({ end, rate }: ArrivalPattern, faults: readonly Episode[]): number {
-  if (end === 0) return 1
+  if (end === 0) return 0
   let last = end
   // A load fault changes the speed of the replay.
   for (const { from, to, load = 1 } of faults.toSorted((a, b) => a.from - b.from))
@@ -160,12 +169,13 @@ export function drainedAt(model: Model, p: Values, { faults, patterns }: Scenari
   return backlog === 0 ? drained : undefined
 }
 
-/** The offered load at the mean arrival rates; 0 if it is unknown. */
-function meanLoadOf({ laws = {} }: Model, p: Values): number {
-  if (laws.script !== undefined) return laws.script(p).load()
+/** The offered load at the mean arrival rates, of a model or of some parts of a system; 0 if it is unknown. */
+export function meanLoadOf({ laws = {} }: Model, p: Values, parts?: readonly string[]): number {
+  const declared = laws.script?.(p).load?.(parts)
+  if (declared !== undefined) return declared
   // Without its pattern, a rate that may vary is a plain number.
   const constant = Object.entries(p).filter(([name, value]) => !(isPattern(value) && name.endsWith('.varying')))
-  return (
-    offeredLoad(laws, { ...Object.fromEntries(constant), ...('network.faults' in p && { 'network.faults': [] }) }) ?? 0
-  )
+  const calm = { ...Object.fromEntries(constant), ...('network.faults' in p && { 'network.faults': [] }) }
+  // A limited queue hides an overload from the offered load.
+  return offeredLoad(laws, calm) || Number(laws.saturates?.(calm) ?? false)
 }

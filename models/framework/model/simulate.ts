@@ -2,30 +2,24 @@ import { Simulation, Stalled, type StopReason, type Trace } from '../../../engin
 import type { Model } from './definition.ts'
 import { defaultOf } from '../parameters/defaults.ts'
 import type { PlainValue } from '../parameters/parameter.ts'
-import { auditResources, isAuditOn } from './audit.ts'
 import type { Detail } from '../metrics/remark.ts'
 import { mayBeRepeated, refining, resolveRun } from './detail.ts'
 import { hasCode } from './description.ts'
-import { brokenLaws, shortRun, isScripted } from './laws.ts'
-import { remarksOn, type Remark } from '../metrics/remarks.ts'
+import type { Remark } from '../metrics/remarks.ts'
 import { describeParameters, resolveAgain } from './resolve.ts'
 import { checkResponses, type Given } from './responses.ts'
 import { checkRun, type Run, type RunOfStudy, seedOptions } from './run.ts'
 import { type Drowning, GrowingQueues } from '../metrics/growing-queues.ts'
-import { auditParts, closeAccounts, closeRun, remarksOfParts } from '../metrics/run-end.ts'
-import { emptySketch } from '../metrics/sketch.ts'
-import { looksIn } from './trials.ts'
-import { batches, type Course, Courses } from '../metrics/courses.ts'
+import { closeAccounts, closeRun, remarksOfParts } from '../metrics/run-end.ts'
+import type { Course } from '../metrics/courses.ts'
+import { OpenWork } from '../metrics/open-work.ts'
 import { usesOwnPolicy } from './policy/policy.ts'
 import { PolicyError } from './policy/start.ts'
 import { toDigits } from '../values/numbers.ts'
 import { caught } from '../values/value-problem.ts'
-import { seenBacklog } from './seen-backlog.ts'
-import { holdsFor } from './copied.ts'
-import { keepCohorts } from '../metrics/cohort.ts'
-import { endOfLoad, scenarioOf } from './scenario.ts'
-import { averagesOverTime, endingOf, runLoad } from './end-of-load.ts'
-import { followRequests, isOfSteadyState, type RunUntil } from './terminating.ts'
+import { drivers, runSeries } from './drivers.ts'
+import { type Running, runUntil, type Stretch } from './measure.ts'
+import { planOfRun } from './plan.ts'
 
 export type { Run, RunOfStudy } from './run.ts'
 
@@ -129,7 +123,7 @@ export function atFinalDetail<Asked extends RunOfStudy>(model: Model, run: Asked
 
 /** The warm-up that a run really has, s. A model ignores it where nothing warms up. */
 export function warmUpOf(model: Model, run: Run): number {
-  return model.laws?.overrides?.(resolveAgain(model, run.parameters).resolved, run)?.warmUp ?? run.warmUp
+  return planOfRun(model, resolveAgain(model, run.parameters).resolved, run).warmUp
 }
 
 /** The result of a run that is not paused. */
@@ -149,96 +143,48 @@ export function* simulateInStretches(
   run: RunOfStudy,
   { trace, begins, look, isPaused }: RunObserver,
 ): Generator<void, RunResult, void> {
-  const { horizon, eventList = 'ladder', fingerprint = true } = run
-  const { values, resolved: stated, detail } = resolveRun(model, run)
+  const { eventList = 'ladder', fingerprint = true, intervals } = run
+  const { values, resolved, detail } = resolveRun(model, run)
   checkRun(model, run)
-  const { laws = {} } = model
-  const { parameters: overridden, warmUp = run.warmUp } = laws.overrides?.(stated, run) ?? {}
-  const resolved = overridden === undefined ? stated : { ...stated, ...overridden }
+  const plan = planOfRun(model, resolved, run)
   const sim = new Simulation({ ...seedOptions(run), eventList, fingerprint, ...(trace && { trace }) })
   const queues = new GrowingQueues(sim)
   sim.lookOn(() => {
     queues.look()
     look?.(sim, queues.longest)
   })
-  const cohorts = run.terminating && keepCohorts(sim, warmUp, horizon)
+  if (plan.kind === 'scenario') OpenWork.open(sim, plan.warmUp)
   begins?.(sim)
-  let readMetrics: (() => Given) | undefined
-  const runUntil = (end: number) => runWithPauses(sim, end, isPaused)
+  let read: (() => Given) | undefined
   try {
-    readMetrics = model.build(sim, resolved)
+    read = model.build(sim, plan.p)
+    const running: Running = {
+      model,
+      run,
+      plan,
+      sim,
+      values,
+      p: plan.p,
+      queues,
+      firstProcesses: sim.spawned,
+      read,
+      isPaused: (stop) => stop === 'stopped' && (sim.isPaused || isPaused?.() === true),
+    }
     yield
-    if (warmUp > 0) {
-      const warmUpStop = yield* runUntil(warmUp)
-      if (warmUpStop !== 'horizon') {
-        // A part may know why the run has ended, and throw a more specific error.
-        remarksOfParts(sim)
-        throw new Error(deadlockIn(sim) ?? endedInWarmUp(warmUp))
-      }
-      sim.endWarmUp()
-    }
-    const { intervals } = run
-    if (intervals !== undefined) {
-      // The last interval of a log would lack values if the run ended with its last request.
-      if (cohorts && horizon === endOfLoad(scenarioOf(model, resolved))) sim.scheduleAt(horizon, () => {})
-      const observed = yield* observeSeries(model, sim, readMetrics, { ...run, intervals }, runUntil)
-      audit(sim)
-      // A series has no responses, so the only warnings are about the parts and the load.
-      const all = [...remarksOfParts(sim), ...brokenLaws(laws, resolved, {}, horizon - warmUp)]
-      const remarks = all.filter((one) => !run.terminating || !isOfSteadyState(one))
-      return { ...observed, ...(remarks.length > 0 && { remarks }), ...(detail && { detail }) }
-    }
-    const end = Math.min(horizon, laws.endsAt?.(resolved) ?? Infinity)
-    const scripted = run.terminating ?? isScripted(laws, resolved, warmUp)
-    const recordsCourses = run.notesCourses === true && scripted !== true && end > warmUp && end < Infinity
-    const recorder = recordsCourses ? new Courses(sim, model.metrics, model.system !== undefined) : undefined
-    const ending = cohorts && endingOf(scenarioOf(model, resolved), { warmUp, horizon }, cohorts)
-    const { stop, window } = ending
-      ? yield* runLoad(model, sim, cohorts, ending, { runUntil, read: readMetrics })
-      : { stop: yield* recorder ? inBatches(recorder, { warmUp, end, horizon }, runUntil) : runUntil(horizon) }
-    audit(sim)
-    const accounts = closeAccounts(sim, scripted)
-    const given = readMetrics()
-    const read = checkResponses(model, given)
-    const courses = recorder?.isComplete && (stop === 'horizon' || end < horizon) ? recorder.of(given) : undefined
-    sim.addResponses(read.responses)
-    const shown = { p: resolved, responses: read.responses, measured: sim.now - warmUp }
-    const measured = { warmUp, horizon: sim.now, endedByItself: stop !== 'horizon' }
-    const ofWaits: Parameters<typeof remarksOn>[1] =
-      model.ofWaits && ((censored) => model.ofWaits!({ ...shown, censored }))
-    const ofEnd = remarksOn(sim, ofWaits, accounts, measured).map((remark) => queues.date(remark))
-    // Little's law needs the times of all customers, also of those that starve.
-    const checked = ofEnd.some(({ kind }) => kind === 'censored') ? { ...laws, little: [] } : laws
-    const found = [
-      ...(warmUp < run.warmUp ? [ignoredWarmUp] : []),
-      ...ofEnd,
-      ...(window?.remarks ?? []),
-      ...remarksOfParts(sim, scripted === true || measured.endedByItself).filter((one) => holdsFor(model, one)),
-      // The operational laws hold only if what arrives also leaves.
-      ...(run.terminating
-        ? []
-        : brokenLaws(checked, resolved, read.responses, sim.now - warmUp, courses, () => seenBacklog(sim, accounts))),
-      ...shortRun(laws, resolved, measured, model.system?.parts),
-    ]
-    const trajectory = { events: sim.executed, stop, fingerprint: sim.fingerprint }
-    const looks = looksIn(model, { ...shown, sim, values, given, accounts, warmUp, horizon })
-    const atHorizon = { ...read, given, remarks: found, stop }
-    const { responses, sketches, remarks } = cohorts
-      ? yield* followRequests(model, sim, cohorts, atHorizon, runUntil)
-      : atHorizon
+    if (plan.warmUp > 0) yield* warmUp(running)
+    const measuring = intervals === undefined ? drivers[plan.kind](running) : runSeries(running, intervals)
+    const { remarks: found, sketches, ...measured } = yield* measuring
+    const remarks = plan.warmUp < run.warmUp ? [ignoredWarmUp, ...found] : found
     return {
-      responses: window ? { ...responses, ...averagesOverTime(model, sim, window.given, readMetrics) } : responses,
-      ...trajectory,
+      ...measured,
       ...(remarks.length > 0 && { remarks }),
       ...(detail && { detail }),
-      ...looks,
       ...(Object.keys(sketches).length > 0 && { sketches }),
-      ...(courses && { courses, ...(scripted === false && { isSteady: true }) }),
     }
   } catch (error) {
     if (error instanceof EndedEarly) {
-      const isMeasured = sim.now > warmUp && run.intervals === undefined
-      error.soFar = { time: sim.now, ...(isMeasured && readMetrics && partialResponses(model, readMetrics, run)) }
+      const isMeasured = sim.now > plan.warmUp && intervals === undefined
+      error.soFar = { time: sim.now, ...(isMeasured && read && partialResponses(model, read, run)) }
       throw error
     }
     const place = placeOfRun(model, values, run, sim.now)
@@ -250,46 +196,18 @@ export function* simulateInStretches(
   }
 }
 
-/**
- * Runs up to `end`, and yields at each pause. As a closure, a generator would get a hidden class for each run, which
- * would keep the whole run in memory until a full garbage collection.
- */
-function* runWithPauses(
-  sim: Simulation,
-  end: number,
-  isPaused: RunObserver['isPaused'],
-): Generator<void, StopReason, void> {
-  for (;;) {
-    const stop = sim.run(end)
-    if (stop !== 'stopped' || !(sim.isPaused || isPaused?.() === true)) return stop
-    yield
-  }
+function* warmUp(running: Running): Stretch<void> {
+  const { sim, plan } = running
+  if ((yield* runUntil(running, plan.warmUp)) === 'horizon') return sim.endWarmUp()
+  // A part may know why the run has ended, and throw a more specific error.
+  remarksOfParts(sim)
+  throw new Error(deadlockIn(sim) ?? endedInWarmUp(plan.warmUp))
 }
 
 const ignoredWarmUp: Remark = {
   kind: 'ineffective',
   subject: 'warmUp',
   text: 'The warm-up has no effect: at these parameters nothing warms up, so all requests are counted.',
-}
-
-/** Runs in batches of equal length up to the expected `end`. The last batch lasts until the run really ends. */
-function* inBatches(
-  courses: Courses,
-  { warmUp, end, horizon }: Record<'warmUp' | 'end' | 'horizon', number>,
-  runUntil: RunUntil,
-): Generator<void, StopReason, void> {
-  for (let i = 1; ; i++) {
-    const batchEnd = i === batches ? horizon : warmUp + ((end - warmUp) * i) / batches
-    const stop = yield* runUntil(batchEnd)
-    courses.note()
-    if (i === batches || stop === 'stopped') return stop
-  }
-}
-
-function audit(sim: Simulation): void {
-  if (!isAuditOn()) return
-  auditResources(sim)
-  auditParts(sim)
 }
 
 /** Significant digits of the time in a brief error message. */
@@ -327,37 +245,6 @@ function partialResponses(
   }
 }
 
-/** Reads the metrics at the end of each interval and resets them, as the end of a warm-up does. */
-function* observeSeries(
-  model: Model,
-  sim: Simulation,
-  readMetrics: () => Given,
-  { warmUp, horizon, intervals, percentiles = [] }: RunOfStudy & { readonly intervals: number },
-  runUntil: RunUntil,
-): Generator<void, RunResult, void> {
-  const names = [...Object.keys(model.metrics), ...percentiles.map(({ name }) => name)]
-  const series = Object.fromEntries(names.map((name): [string, (number | null)[]] => [name, []]))
-  const observed: Record<string, string[]> = {}
-  let stop: StopReason = 'horizon'
-  for (let i = 1; i <= intervals; i++) {
-    const end = i === intervals ? horizon : warmUp + ((horizon - warmUp) * i) / intervals
-    if (stop === 'horizon') stop = yield* runUntil(end)
-    // A model that has ended by itself stays as it is: levels keep their values, and rates are 0.
-    if (stop !== 'horizon') sim.idleUntil(end)
-    const read = checkResponses(model, readMetrics(), percentiles)
-    // A level of a key may first appear in any interval.
-    for (const name of Object.keys(read.responses)) series[name] ??= Array.from({ length: i - 1 }, () => null)
-    for (const [name, values] of Object.entries(series)) values.push(read.responses[name] ?? null)
-    for (const [name, sketch] of Object.entries(read.sketches))
-      (observed[name] ??= Array.from({ length: intervals }, () => emptySketch))[i - 1] = sketch
-    sim.endWarmUp()
-  }
-  const responses = Object.fromEntries(names.map((name) => [name, null]))
-  const sketches = Object.entries(observed).map(([name, texts]) => [name, texts.join('|')])
-  const trajectory = { events: sim.executed, stop, fingerprint: sim.fingerprint }
-  return { responses, ...trajectory, series, ...(sketches.length > 0 && { sketches: Object.fromEntries(sketches) }) }
-}
-
 /** Names the requests or operations that are open although nothing is left to happen. */
 function deadlockIn(sim: Simulation): string | undefined {
   if (sim.pending > 0) return undefined
@@ -366,6 +253,6 @@ function deadlockIn(sim: Simulation): string | undefined {
   return `nothing is left to happen within the warm-up, and ${hung} of "${source}" are still open. They wait for each other, or for a message that was lost. A time-out would end them.`
 }
 
-function endedInWarmUp(warmUp: number): string {
-  return `the model ended by itself within the warm-up of ${warmUp} s, so nothing was measured. Shorten the warm-up; a model that ends needs none. If it should go on, start its work in build, with arrivals(...) or sim.spawn(process()).`
+function endedInWarmUp(time: number): string {
+  return `the model ended by itself within the warm-up of ${time} s, so nothing was measured. Shorten the warm-up; a model that ends needs none. If it should go on, start its work in build, with arrivals(...) or sim.spawn(process()).`
 }

@@ -17,23 +17,36 @@ export interface Episode {
   /** The factors on the arrival rate and on the capacity meanwhile; default 1. */
   readonly load?: number
   readonly speed?: number
+  /** What charts call a fault that a model describes with parameters of its own. */
+  readonly label?: string
 }
 
 /** When an episode ends, or else when it begins, s. */
 export const lastChange = ({ from, to }: Episode): number => (to < Infinity ? to : from)
 
-/** @internal The loads and the faults of the parts of a system. */
+/** @internal Where the jobs of a model start. */
+export interface Source {
+  /** Undefined if the load is constant. */
+  readonly load: ArrivalPattern | ChangingPopulation | undefined
+  /** Set if the source stops after a fixed amount of work. */
+  readonly isFinite?: boolean
+  /** In a system: the source, and the parts that its jobs reach. */
+  readonly parts?: readonly string[]
+}
+
+/** @internal What a model does by the clock. Load patterns and faults among its parameters need no declaration. */
 export interface Script {
-  readonly loads: readonly (ArrivalPattern | ChangingPopulation)[]
-  readonly faults: readonly Episode[]
-  /** The number of parts at which jobs start. */
-  readonly sources: number
-  /** The number of those that stop after a fixed amount of work. */
-  readonly finiteSources: number
-  /** Whether a part adapts from its initial state, as a cache or an autoscaler does. */
-  readonly warmsUp: boolean
-  /** The highest offered load of a part at the mean arrival rates; 0 if it is unknown. */
-  load(): number
+  /** All sources of jobs. A model that declares them has no other timer that its metrics count. */
+  readonly sources?: readonly Source[]
+  /** In a system: the parts that send probes, and those that the probes reach. */
+  readonly probed?: readonly string[]
+  readonly faults?: readonly Episode[]
+  /** About when a default number of requests runs out, s. That number only sets a length, so a scenario replaces it. */
+  readonly defaultEnd?: number
+  /** Whether something adapts from its initial state, as a cache, an autoscaler or a routing table does. */
+  readonly warmsUp?: boolean
+  /** The highest offered load at the mean arrival rates, of all parts or of some; 0 if it is unknown. */
+  load?(parts?: readonly string[]): number
   /** The mean rate of the jobs that a part gets, 1/s; 0 if it is unknown. */
-  rateAt(part: string): number
+  rateAt?(part: string): number
 }

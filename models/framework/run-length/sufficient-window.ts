@@ -7,7 +7,7 @@
  * so no sufficient length.
  *
  * The other thresholds behind run lengths and flags are in these files:
- * - `model/default-window.ts`: how far a default run is extended for its time scales, and for its `scenario.ts`.
+ * - `model/plan.ts`: how far a default run is extended for its time scales, and for its `scenario.ts`.
  * - `systems/capacity/time-scales.ts`, and the files named `pace.ts`: the time scales of systems and main models.
  * - `metrics/account.ts`: when open requests make an estimate `CENSORED`.
  * - `model/trials.ts`: the independent trials behind the bound for an event that never occurred.

@@ -43,7 +43,9 @@ import {
 } from './capacity/time-scales.ts'
 import { withParallelRepeats } from '../model/flat-calls.ts'
 import { refuseMisspelt } from './parts/options.ts'
-import type { PartKind } from './parts/part.ts'
+import { Occupied } from './calls/service.ts'
+import { openWorkOf } from '../metrics/open-work.ts'
+import type { PartInstance, PartKind } from './parts/part.ts'
 import { presetProblem } from './parts/presets.ts'
 import { isPulled } from './parts/pulled-queues.ts'
 import { metricsOf, ownValues, parametersOf, partsOf, type SystemPart, valuesByClass } from './parts/system-parts.ts'
@@ -52,7 +54,7 @@ import { perCallerMistake, perCallerProblem } from './parts/per-caller.ts'
 import { networkMistake, networkUseOf, placementProblem, Placements } from './parts/placement.ts'
 import { openChannels } from './parts/grpc-channels.ts'
 import { spreadProblem, zoneParameters } from './parts/zones.ts'
-import { countSources, endsByItself, instancesOf, stopWhenDone, wire } from './wiring.ts'
+import { endsByItself, instancesOf, sourcesOf, stopWhenDone, wire } from './wiring.ts'
 import { fieldOfPart, fieldsProblem, partsAt } from './parts/part-fields.ts'
 
 /** The keys in a part's description that give its kind and placement, and are not parameters of the kind. */
@@ -116,7 +118,7 @@ export function modelOfSystem(described: System, kinds: ReadonlyMap<string, Part
       ends,
       // The user's code may have timers of its own.
       scripted: (p, warmUp) => hasScript(parts, p, warmUp) || (hasCode(system) ? undefined : false),
-      script: oncePerPoint((p: Values) => ({ ...scriptOf(flowGraph(parts, p), p), ...countSources(parts, p) })),
+      script: oncePerPoint((p: Values) => scriptOf(flowGraph(parts, p), p, sourcesOf(parts))),
       slow: oncePerPoint((p: Values) => (ends(p) ? [] : slowTimes(parts, p))),
       jobTimes: oncePerPoint((p: Values) => (ends(p) ? [] : jobTimes(flowGraph(parts, p), p))),
       independent: oncePerPoint((p: Values) => !hasCode(system) && jobsFailAlone(parts, p)),
@@ -139,7 +141,10 @@ export function modelOfSystem(described: System, kinds: ReadonlyMap<string, Part
       const placements = network && new Placements(network, parts, p)
       const made = wire(sim, partsAt(parts, p), p, placements)
       if (ends(p)) stopWhenDone(sim, parts, made)
-      for (const [partName, part] of made) reportCpuBacklog(sim, partName, () => instancesOf(part))
+      for (const [partName, part] of made) {
+        reportCpuBacklog(sim, partName, () => instancesOf(part))
+        openWorkOf(sim)?.jobs.push({ name: partName, open: () => jobsInside(instancesOf(part)) })
+      }
       // The copies of a part share their monitors. The first copy is kept now, since it may be gone by the end.
       const observers = parts.map(({ name: partName }) => instancesOf(made.get(partName)!)[0]!)
       const recoveries = faultSupport?.begin(sim, [...made.values()], p, network)
@@ -162,6 +167,9 @@ export function modelOfSystem(described: System, kinds: ReadonlyMap<string, Part
   const stated = slos.map((part) => [`${part.name}.slo`, { ...slo, default: slo.parse(part.given['slo']) }])
   return withLatencyKeys(model, Object.fromEntries(stated))
 }
+
+const jobsInside = (copies: readonly PartInstance[]): number =>
+  copies.reduce((sum, copy) => sum + (copy instanceof Occupied ? copy.inside : 0), 0)
 
 /** @throws {RangeError} if a key looks like a misspelt parameter */
 function refuseMisspeltKey({ name, kind, given }: SystemPart): void {

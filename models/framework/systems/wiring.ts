@@ -246,15 +246,8 @@ export function sourcesOf(parts: readonly SystemPart[]): SystemPart[] {
  * @param p resolved values, at least those of parts that can stop
  */
 export function endsByItself(parts: readonly SystemPart[], p: Values): boolean {
-  const { sources, finiteSources } = countSources(parts, p)
-  return sources > 0 && finiteSources === sources
-}
-
-/** How many sources a system has, and how many of them stop by themselves. */
-export function countSources(parts: readonly SystemPart[], p: Values): { sources: number; finiteSources: number } {
   const sources = sourcesOf(parts)
-  const finite = sources.filter((part) => part.kind.stops?.(ownValues(part, p)) === true)
-  return { sources: sources.length, finiteSources: finite.length }
+  return sources.length > 0 && sources.every((part) => part.kind.stops?.(ownValues(part, p)) === true)
 }
 
 /** Ends the run when the last clients have stopped, whatever timers the other parts have set. */

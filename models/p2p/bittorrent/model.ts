@@ -316,7 +316,7 @@ export default defineModel({
       },
     })
     return () => {
-      swarm.settle()
+      swarm.transfers.reportAll()
       const totalSeedUpload = p.initialSeeds * p.seedUpload
       const hasSites = network !== undefined && network.settings.latency === undefined
       return {

@@ -30,7 +30,20 @@ export interface Observer {
 
 /** What the model needs of a swarm, whatever its client. */
 export type AnySwarm = Tables &
-  Pick<Swarm, 'reaches' | 'join' | 'start' | 'dial' | 'cut' | 'becomeSeed' | 'depart' | 'leave' | 'settleUp' | 'settle'>
+  Pick<
+    Swarm,
+    | 'reaches'
+    | 'join'
+    | 'start'
+    | 'dial'
+    | 'cut'
+    | 'becomeSeed'
+    | 'depart'
+    | 'leave'
+    | 'settleUp'
+    | 'settle'
+    | 'transfers'
+  >
 
 /**
  * The events of a Mainline swarm. A peer joins (`join`), holds a choke round at intervals (`chokeRound`), receives

@@ -38,6 +38,8 @@ export abstract class Transfers {
   private previousOut = new Int32Array(0)
   private previousIn = new Int32Array(0)
   private sent = new Float64Array(0)
+  /** By half: the bits that `reportAll` has reported before they were counted. */
+  private readonly reported = new Map<number, number>()
   /** By half; undefined as long as all weights are 1. */
   private weights: Float64Array | undefined = undefined
 
@@ -189,6 +191,27 @@ export abstract class Transfers {
     const sender = this.connections.senderOf(half)
     this.sent[half]! += bits
     this.peers.served[sender]! += bits
-    this.callbacks.moved(sender, bits, this.connections.receiverOf(half))
+    this.report(half, this.reported.size === 0 ? bits : this.unreported(half, bits))
+  }
+
+  /** Reports the bits that have moved until now. It changes no transfer, so a run may be read at any time. */
+  reportAll(): void {
+    for (const first of this.firstOut)
+      for (let half = first; half >= 0; half = this.nextOut[half]!) {
+        const bits = this.unsettled(half)
+        if (bits === 0) continue
+        this.report(half, this.unreported(half, bits))
+        this.reported.set(half, bits)
+      }
+  }
+
+  private unreported(half: number, bits: number): number {
+    const reported = this.reported.get(half) ?? 0
+    this.reported.delete(half)
+    return Math.max(0, bits - reported)
+  }
+
+  private report(half: number, bits: number): void {
+    this.callbacks.moved(this.connections.senderOf(half), bits, this.connections.receiverOf(half))
   }
 }

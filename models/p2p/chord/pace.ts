@@ -46,10 +46,13 @@ const hasDefaultLookups = (p: Chord): boolean => p.lookups === parameters.lookup
 export const pace: Laws<Chord, never> = {
   ...ofOverlay,
   jobTimes: (p) => (maintained(p) === undefined ? [] : [...ofOverlay.jobTimes(p), firstRounds(p)]),
-  defaultEnd: (p) => (hasDefaultLookups(p) ? p.lookups / (maintained(p) ?? p).arrivalRate : undefined),
+  script: (p) => ({
+    warmsUp: true,
+    defaultEnd: hasDefaultLookups(p) ? p.lookups / (maintained(p) ?? p).arrivalRate : Infinity,
+  }),
   overrides(p: WithFaults, run) {
-    const isScenario = run.terminating === true || varying(p, 'arrivalRate') !== undefined
-    if (isScenario && run.horizon < Infinity && hasDefaultLookups(p)) return { parameters: { lookups: Infinity } }
+    const lastsToEnd = run.coversScript || (run.horizon < Infinity && varying(p, 'arrivalRate') !== undefined)
+    if (lastsToEnd && hasDefaultLookups(p)) return { parameters: { lookups: Infinity } }
     if (maintained(p) !== undefined) return ofOverlay.overrides(p, run)
     // A static ring has nothing to warm up. If its lookups come to an end, a warm-up would only drop the fast ones.
     const isTimed = run.intervals !== undefined || (p['network.faults']?.length ?? 0) > 0

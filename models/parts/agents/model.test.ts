@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type ProcessBody, Simulation } from '../../../engine/index.ts'
-import { defaultWindows } from '../../framework/model/default-window.ts'
+import { defaultWindows } from '../../framework/model/plan.ts'
 import { resolveParameters } from '../../framework/model/resolve.ts'
 import { simulate } from '../../framework/model/simulate.ts'
 import { Agents, failure, type Job, type Outcome, partKinds, type PartOf, Retry, system } from '../index.ts'

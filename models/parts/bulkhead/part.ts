@@ -62,12 +62,13 @@ export const observe = observations(
     elapsed: sim.timeWeighted(`${name}.elapsed`, 1),
   }),
   {
-    utilisation: ({ pools }) => sum(pools, ({ busy }) => busy.integral) / sum(pools, ({ staffed }) => staffed.integral),
+    utilisation: ({ pools }) =>
+      sum(pools, ({ busy }) => busy.averagedIntegral) / sum(pools, ({ staffed }) => staffed.averagedIntegral),
     meanWait: ({ pools }) => sum(pools, ({ wait }) => wait.sum) / sum(pools, ({ wait }) => wait.count),
     refused: ({ turnedAway, decided }) => turnedAway.count / decided.count,
     calls: ({ made }) => made.rate,
     setUps: ({ opened }) => opened.rate,
-    queueLength: ({ pools, elapsed }) => sum(pools, ({ queue }) => queue.integral / elapsed.integral),
+    queueLength: ({ pools, elapsed }) => sum(pools, ({ queue }) => queue.averagedIntegral / elapsed.averagedIntegral),
   },
 )
 

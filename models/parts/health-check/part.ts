@@ -1,5 +1,5 @@
 import { later, type ProcessBody, type RandomStream, type Simulation } from '../../../engine/index.ts'
-import { onRunEnd } from '../../framework/metrics/run-end.ts'
+import { type OpenWork, openWorkOf } from '../../framework/metrics/open-work.ts'
 import { classMix } from '../../framework/parameters/class-mix.ts'
 import type { Resolved } from '../../framework/model/declaration.ts'
 import { orWord } from '../../framework/parameters/parameter.ts'
@@ -79,7 +79,7 @@ export class HealthCheck {
   private readonly phases: RandomStream
   private readonly calling: CallContext
   private asked = 0
-  private isPaused = false
+  private readonly work: OpenWork | undefined
 
   constructor(sim: Simulation, options: Options) {
     const { name, watches, tells } = options
@@ -98,7 +98,7 @@ export class HealthCheck {
     this.phases = sim.stream(`${name}.phases`)
     this.calling = { sim, late: failure(name, 'timed-out'), cancels: 'all', onLate: () => {} }
     this.seen = observe(sim, name)
-    onRunEnd(sim, { pauseBackgroundWork: (isPaused) => (this.isPaused = isPaused) })
+    this.work = openWorkOf(sim)
     const begin = (service: Service): void => void sim.spawn(this.watch(service), { daemon: true })
     if (watches instanceof Copies) watches.forEach(begin)
     else begin(watches)
@@ -110,7 +110,7 @@ export class HealthCheck {
     yield* sim.delay(this.phases.uniform01() * p.every)
     while (this.isThere(service)) {
       const next = later(sim.now, p.every)
-      if (this.isRunning && !this.isPaused) {
+      if (this.isRunning && !this.work?.isEnding) {
         const outcome = yield* this.ask(service)
         if (this.isRunning) this.judge(service, record, outcome)
       }
@@ -170,7 +170,7 @@ export default definePart({
   calls: 'nobody',
   isCalled: false,
   refersTo: {
-    watches: { doc: 'the part to check, with all its copies' },
+    watches: { doc: 'the part to check, with all its copies', isProbed: true },
     tells: { doc: 'the balancer that should avoid unhealthy services', part: 'balancer' },
   },
   check,

@@ -97,8 +97,10 @@ export class ServerSeen extends RequestSeen implements Responses<typeof metrics>
   }
 
   get busiest(): number {
-    const seen = this.members.filter(({ present }) => present.integral > 0)
-    return seen.length === 0 ? NaN : largest(seen.map(({ load, present }) => load.integral / present.integral))
+    const seen = this.members.filter(({ present }) => present.averagedIntegral > 0)
+    return seen.length === 0
+      ? NaN
+      : largest(seen.map(({ load, present }) => load.averagedIntegral / present.averagedIntegral))
   }
 
   get batchSize(): number {
@@ -114,6 +116,6 @@ export class ServerSeen extends RequestSeen implements Responses<typeof metrics>
   }
 
   private integral(level: keyof Levels): number {
-    return this.members.reduce((sum, member) => sum + member[level].integral, 0)
+    return this.members.reduce((sum, member) => sum + member[level].averagedIntegral, 0)
   }
 }

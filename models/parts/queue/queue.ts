@@ -124,7 +124,7 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
     this.inside++
     this.backlog.add({
       job,
-      acceptedAt: this.sim.now,
+      acceptedAt: this.seen.account.begin(),
       group: this.backlog.groupOf(job),
       turn: 0,
       deliveries: 0,
@@ -200,6 +200,8 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
     // It is still counted as waiting if it is dropped, or completed by a late acknowledgement.
     this.setWaits(message, false)
     this.seen.given.record(message.deliveries)
+    if (isDone) this.seen.account.succeed(message.acceptedAt)
+    else this.seen.account.fail(message.acceptedAt)
     this.count(message.job, isDone ? this.sim.now - message.acceptedAt : undefined)
     if (this.backlog.releaseNext(message)) this.dispatch()
   }
@@ -207,7 +209,7 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
   /** @param time until it was completed, s; undefined if it is dead-lettered */
   private count(job: Job, time: number | undefined): void {
     const ofClass = this.seenOf(job.kind)
-    recordEnd(this.seen, time)
+    if (time === undefined) this.seen.letters.increment()
     if (ofClass !== undefined) recordEnd(ofClass, time)
     this.ends?.(job, time !== undefined)
   }

@@ -1,4 +1,5 @@
 import type { ClosingReport, Tally, TimeWeighted } from '../../../engine/index.ts'
+import { RequestAccount } from '../../framework/metrics/account.ts'
 import type { Remark } from '../../framework/metrics/remarks.ts'
 import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import { largest } from '../../framework/values/extremes.ts'
@@ -29,14 +30,18 @@ export type QueueSeen = ReturnType<typeof observe>
 
 export const observe = observations(
   (sim, name) => {
+    const account = new RequestAccount(sim, name, {
+      ofMessages: true,
+      statistics: { latency: `${name}.time`, succeeded: `${name}.done` },
+    })
     const seen = {
+      /** The jobs, from their acceptance until they are completed or dead-lettered. */
+      account,
       waiting: sim.timeWeighted(`${name}.queue`),
       /** Consumers that have a job. */
       busy: sim.timeWeighted(`${name}.busy`),
       waits: sim.tally(`${name}.wait`),
-      times: sim.tally(`${name}.time`),
       given: sim.tally(`${name}.deliveries`),
-      finished: sim.counter(`${name}.done`),
       letters: sim.counter(`${name}.dead`),
       /** In the whole run: the deliveries that a consumer has begun, and those that it has finished after the visibility time-out. */
       deliveries: { begun: 0, expired: 0 },
@@ -45,14 +50,11 @@ export const observe = observations(
       present: sim.timeWeighted(`${name}.present`),
       /** Their number over time, if an autoscaler sets it. */
       scaled: undefined as TimeWeighted | undefined,
-      members: [] as { readonly inside: number; untouched(): Iterable<Message> }[],
+      members: [] as { untouched(): Iterable<Message> }[],
     }
     const untouched = (): Message[] => seen.members.flatMap((member) => [...member.untouched()])
     sim.inspected({ inspect: (report) => reportWaits(report, sim.now, seen.waits, untouched()) })
-    onRunEnd(sim, {
-      messageQueue: { name, unfinished: () => seen.members.reduce((sum, { inside }) => sum + inside, 0) },
-      remarks: () => lateDeliveries(name, seen.deliveries),
-    })
+    onRunEnd(sim, { remarks: () => lateDeliveries(name, seen.deliveries) })
     return seen
   },
   {
@@ -62,8 +64,8 @@ export const observe = observations(
     meanWait: ({ waits }) => waits.mean,
     /** Longest time from the acceptance of a job until a consumer has it for the first time, s. */
     longestWait: ({ waits }) => waits.max,
-    meanTime: ({ times }) => times.mean,
-    done: ({ finished }) => finished.rate,
+    meanTime: ({ account }) => account.latency.mean,
+    done: ({ account }) => account.succeeded.rate,
     tries: ({ given }) => given.mean,
     dead: ({ letters }) => letters.rate,
   },
@@ -94,10 +96,10 @@ export const observeClass = observations(
 )
 
 /**
- * Counts a job that is over.
+ * Counts a job of a class that is over.
  * @param time from its acceptance to its completion, s; undefined if it is dead-lettered
  */
-export function recordEnd({ finished, times, letters }: QueueSeen | ClassSeen, time: number | undefined): void {
+export function recordEnd({ finished, times, letters }: ClassSeen, time: number | undefined): void {
   if (time === undefined) return letters.increment()
   finished.increment()
   times.record(time)

@@ -118,7 +118,9 @@ export const observe = observations(
     meanWait: ({ wait }) => wait.mean,
     lateAnswers: ({ late, answers }) => late.count / answers.count,
     meanLimit: ({ limits, present }) =>
-      limits.length === 0 ? NaN : limits.reduce((sum, { integral }) => sum + integral, 0) / present.integral,
+      limits.length === 0
+        ? NaN
+        : limits.reduce((sum, { averagedIntegral }) => sum + averagedIntegral, 0) / present.averagedIntegral,
     overRequests: (seen) => shareOfCalls(seen.ofQuota?.over.requests, seen),
     overTokens: (seen) => shareOfCalls(seen.ofQuota?.over.tokens, seen),
     overInputTokens: (seen) => shareOfCalls(seen.ofQuota?.over.inputTokens, seen),

@@ -41,8 +41,8 @@ export class EndpointSeen {
 type Limited = Pick<Resource, 'busy' | 'staffed'>
 
 const usageOf = (copies: readonly Limited[] = []): number =>
-  copies.reduce((sum, { busy }) => sum + busy.integral, 0) /
-    copies.reduce((sum, { staffed }) => sum + staffed.integral, 0) || 0
+  copies.reduce((sum, { busy }) => sum + busy.averagedIntegral, 0) /
+    copies.reduce((sum, { staffed }) => sum + staffed.averagedIntegral, 0) || 0
 
 /** The statistics of an `EndpointStation`, or of all its copies together. */
 export class EndpointStationSeen extends StationSeen {

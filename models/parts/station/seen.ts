@@ -78,15 +78,18 @@ export class StationSeen implements Responses<typeof metrics> {
 
   /** Integral of the number of servers over time, s. */
   get serverTime(): number {
-    return this.sum(({ staffed }) => staffed.integral)
+    return this.sum(({ staffed }) => staffed.averagedIntegral)
   }
 
   get utilisation(): number {
-    return this.sum(({ busy }) => busy.integral) / this.serverTime
+    return this.sum(({ busy }) => busy.averagedIntegral) / this.serverTime
   }
 
   get working(): number {
-    const own = this.members.reduce((total, { workers, servers }) => total + (workers ?? servers.busy).integral, 0)
+    const own = this.members.reduce(
+      (total, { workers, servers }) => total + (workers ?? servers.busy).averagedIntegral,
+      0,
+    )
     return own / this.serverTime
   }
 
@@ -97,7 +100,7 @@ export class StationSeen implements Responses<typeof metrics> {
 
   get queueLength(): number {
     // Copies that came later, or have gone, were there for a part of the time.
-    return this.sum(({ queue }) => queue.integral) / (this.sim.now - this.since)
+    return this.sum(({ queue }) => queue.averagedIntegral) / (this.sim.now - this.since)
   }
 
   get meanTime(): number {
@@ -113,12 +116,12 @@ export class StationSeen implements Responses<typeof metrics> {
   }
 
   get busiest(): number {
-    const present = this.members.filter(({ servers }) => servers.staffed.integral > 0)
+    const present = this.members.filter(({ servers }) => servers.staffed.averagedIntegral > 0)
     return present.length === 0 ? NaN : largest(present.map(({ servers }) => servers.utilisation))
   }
 
   get poolSize(): number {
-    return this.members.reduce((total, { size }) => total + size.integral, 0) / (this.sim.now - this.since)
+    return this.members.reduce((total, { size }) => total + size.averagedIntegral, 0) / (this.sim.now - this.since)
   }
 
   private sum(of: (servers: Resource) => number): number {
@@ -162,7 +165,7 @@ export class ClassSeen implements Responses<Pick<typeof metrics, (typeof metrics
   }
 
   get utilisation(): number {
-    return this.busy.integral / this.all.serverTime
+    return this.busy.averagedIntegral / this.all.serverTime
   }
 
   get meanWait(): number {

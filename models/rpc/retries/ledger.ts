@@ -1,5 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { RequestAccount } from '../../framework/metrics/account.ts'
+import { openWorkOf } from '../../framework/metrics/open-work.ts'
 import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import type { Remark } from '../../framework/metrics/remarks.ts'
 import { Call, type Demands } from './call.ts'
@@ -77,10 +78,13 @@ export function openLedger(sim: Simulation, p: Settings, loop: Loop, network?: M
   const successesInSlice = makeSlice(sim, p)
   const diagram = makeDiagram(sim, p)
   const unused = new FreeList<Call>()
+  let taken = 0
   let booked = 0
+  openWorkOf(sim)?.jobs.push({ name: 'calls', open: () => taken - booked })
 
   /** The object for a new call, which must be `reset`. */
   function take(kind: Call['kind']): Call {
+    taken++
     return unused.take() ?? new Call(kind)
   }
 

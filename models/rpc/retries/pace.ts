@@ -104,5 +104,7 @@ export const pace = {
   ends: (p) => p.calls < Infinity,
   endsAt: (p) => p.calls / (isOpen(p) ? p.arrivalRate : ofFirstAttempts.steadyRate(p)!),
   scripted: (p, warmUp) => p.outageLength > 0 && p.outageStart + p.outageLength > warmUp,
-  outage: (p) => (p.outageLength > 0 ? { from: p.outageStart, to: p.outageStart + p.outageLength } : undefined),
+  script: ({ outageStart: from, outageLength: length }) => ({
+    faults: length > 0 ? [{ from, to: from + length, speed: 0, label: 'outage' }] : [],
+  }),
 } satisfies Laws<Settings, never>

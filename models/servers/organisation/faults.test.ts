@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { resolveParameters } from '../../framework/model/resolve.ts'
-import { defaultWindows } from '../../framework/model/default-window.ts'
+import { defaultWindows } from '../../framework/model/plan.ts'
 import type { PlainValue } from '../../framework/model/definition.ts'
 import { admission, definePolicy } from '../../framework/policies/index.ts'
 import { simulate } from '../../framework/model/simulate.ts'

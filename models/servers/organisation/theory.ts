@@ -1,7 +1,7 @@
 import type { Law } from '../../../engine/index.ts'
 import { isConstant, isExponential } from '../../framework/values/durations.ts'
 import { goneAfter, keptFor, type SlowTime } from '../../framework/run-length/slow-times.ts'
-import { closedLoop, type Demand, paceOf } from '../../algorithms/clients/pace.ts'
+import { closedLoop, type Demand, paceOf, type Workload } from '../../algorithms/clients/pace.ts'
 import { faultsLose, faultsLoseFromStart } from '../../algorithms/hosts/stated-faults.ts'
 import type { LongRun } from '../../algorithms/formulas/closed-forms.ts'
 import { queueEquilibrium } from '../../algorithms/formulas/birth-death.ts'
@@ -266,9 +266,16 @@ export const pace = paceOf((given: Organisation) => {
     clients: p.clients === 0 ? { rate: p.arrivalRate } : closedLoop(p.clients, p.think, p.requestsPerConnection > 1),
     demands: [cores, ...disks, ...threadDemands(p)],
     latency: cpuDemand(p) + p.blocking.mean,
+    ...growthOf(p),
     queueLimit: p.admission === 'all' ? waiting : undefined,
   }
 })
+
+/** The controller of the threads, if there is one. */
+function growthOf(p: Organisation): Pick<Workload, 'growth'> {
+  if (uses(p, 'stageInterval')) return { growth: { interval: p.stageInterval, most: p.stageThreads } }
+  return uses(p, 'sizing') && p.sizing !== 'fixed' ? { growth: { interval: p.sizingInterval, most: Infinity } } : {}
+}
 
 /** For how long a request holds the threads of each kind, if it never waits for a core. */
 function threadDemands(p: Organisation): Demand[] {

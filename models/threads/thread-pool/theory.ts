@@ -94,6 +94,7 @@ export const pace = paceOf((given: ThreadPool) => {
     // Where the capacity is known, `openQueues` has the queue.
     demands: offeredLoad(p) === undefined ? demands : [],
     latency: whole.mean,
+    ...(p.sizing !== 'fixed' && { growth: { interval: p.sizingInterval, most: Infinity } }),
     queueLimit: p.admission === 'all' ? p.queueLimit : undefined,
   }
 })

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { RunRecord } from '../../../../analysis/record.ts'
-import { planSettings, pointsOf, type RunSpec } from '../../../study/design/plan.ts'
+import type { RunSpec } from '../../../study/design/plan.ts'
 import type { ResolvedStudy } from '../../../study/resolved.ts'
 import { Journal } from '../../store/journal.ts'
 import { withStoredIds } from '../../store/stored-ids.ts'
-import { pilotSpecs } from '../pilot-runs.ts'
+import { seriesSpecs } from '../pilot-runs.ts'
 import { computedOf, withComputed } from '../../../study/metrics/derived-metrics.ts'
 import { AtOneDetail } from '../one-detail.ts'
 import { samplerOf } from '../sampler.ts'
@@ -35,6 +35,6 @@ export function hasOtherSeries(whole: ResolvedStudy, folder: string): boolean {
     if (series === undefined || !existsSync(join(own, 'series.csv'))) return false
     const study = withStoredIds(variant.study, own)
     const saved = Journal.savedIds(own, undefined, idRuleOf(study))
-    return saved.size > 0 && !pilotSpecs(planSettings(study), pointsOf(study), series).some(({ id }) => saved.has(id))
+    return saved.size > 0 && !seriesSpecs(study, series).some(({ id }) => saved.has(id))
   })
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { system } from '../../../parts/index.ts'
-import { defaultWindows } from '../../model/default-window.ts'
+import { defaultWindows } from '../../model/plan.ts'
 import { shortRun } from '../../model/laws.ts'
 import { resolveParameters } from '../../model/resolve.ts'
 import type { System } from '../../model/description.ts'

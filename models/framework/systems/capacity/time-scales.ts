@@ -34,7 +34,7 @@ import { copiesOf, defaultsName, isService, ownValues, type SystemPart, valuesBy
 import { type Demand, reachesCapacity, traffic } from './traffic.ts'
 import { episodesOf } from '../../model/scenario.ts'
 import { loadsIn } from '../../parameters/widened.ts'
-import type { Script } from '../../run-length/episodes.ts'
+import type { Script, Source } from '../../run-length/episodes.ts'
 import { commonSetting } from '../parts/common-settings.ts'
 
 /**
@@ -244,22 +244,51 @@ export function steadyRate(graph: FlowGraph, p: Values): number | undefined {
   return hasEpisode || hasStages ? undefined : startRate(graph, p)
 }
 
-/** The loads of a system at the pace of their parts, and its faults. */
-export function scriptOf(graph: FlowGraph, p: Values): Omit<Script, 'sources' | 'finiteSources'> {
+/**
+ * The loads of a system at the pace of their parts, and its faults.
+ * @param sources the parts at which jobs start
+ */
+export function scriptOf(graph: FlowGraph, p: Values, sources: readonly SystemPart[]): Script {
   const { faults, intensity } = activeFaults(p)
-  const patterns = [...graph.values()].flatMap(({ flow }) => flow.pattern ?? [])
-  const others = loadsIn(p).filter(([name]) => graph.get(name.split('.')[0]!)?.flow.pattern === undefined)
-  const loadOf = ({ rate, closedRate, capacity }: Demand): number => (closedRate > 0 ? 0 : rate / capacity || 0)
+  const loadOf = (name: string): Source['load'] =>
+    graph.get(name)!.flow.pattern ?? loadsIn(p).find(([key]) => key.startsWith(`${name}.`))?.[1]
+  const starters = [...graph.values()].filter(({ name }) => loadOf(name) || sources.some((part) => part.name === name))
+  const demands = (): readonly Demand[] => traffic(graph, p)()
+  const offered = ({ rate, closedRate, capacity }: Demand): number => (closedRate > 0 ? 0 : rate / capacity || 0)
   return {
-    loads: [...patterns, ...others.map(([, load]) => load)],
+    sources: starters.map((part) => ({
+      load: loadOf(part.name),
+      isFinite: part.kind.stops?.(ownValues(part, p)) === true,
+      parts: reachedFrom(graph, part.name),
+    })),
+    probed: [...graph.values()].flatMap(({ name, kind, given }) =>
+      Object.entries(kind.refersTo ?? {}).flatMap(([word, { isProbed }]) =>
+        isProbed ? [name, ...reachedFrom(graph, String(given[word]))] : [],
+      ),
+    ),
     faults: faults.flatMap((fault) => {
       const { at: from = 0 } = fault
       return fault.kind === 'rollout' ? { from, to: from + rolloutTime(fault, p) } : episodesOf(fault, intensity)
     }),
     warmsUp: [...graph.values()].some(({ kind }) => (kind.slow ?? kind.settling) !== undefined),
-    load: () => largest([0, ...traffic(graph, p)().map(loadOf)]),
-    rateAt: (name) => traffic(graph, p)().find(({ part }) => part === name)?.rate ?? 0,
+    load(parts) {
+      const known = demands().filter(({ part }) => parts?.includes(part) ?? true)
+      const highest = largest([0, ...known.map(offered)])
+      // The traffic equations say nothing of the parts behind a cache or a limiter.
+      const isKnown = (name: string): boolean =>
+        known.some(({ part }) => part === name) || starters.includes(graph.get(name)!)
+      return highest >= 1 || (parts?.every(isKnown) ?? true) ? highest : 0
+    },
+    rateAt: (name) => demands().find(({ part }) => part === name)?.rate ?? 0,
   }
+}
+
+/** A part, and all parts that its calls lead to. */
+function reachedFrom(graph: FlowGraph, start: string): string[] {
+  const reached = new Set([start])
+  // The loop also visits what it adds.
+  for (const name of reached) for (const { to } of graph.get(name)?.calls ?? []) reached.add(to)
+  return [...reached]
 }
 
 /** Whether a fault comes or goes by the clock after a time, or some clients stop. */

@@ -98,6 +98,8 @@ export interface Reference {
   readonly doc: string
   /** The kind that it has to be; undefined: any. */
   readonly part?: string
+  /** @internal Set if the part sends jobs to it by a timer. */
+  readonly isProbed?: true
   /** Whether it has to have copies. */
   readonly hasCopies?: boolean
   /** Present if it scales the copies: its parameters for their minimum and maximum, and its metric for their mean. */

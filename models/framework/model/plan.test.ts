@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { system } from '../../parts/index.ts'
 import mmc from '../../queueing/mmc/model.ts'
-import { defaultWindows } from './default-window.ts'
+import { defaultWindows } from './plan.ts'
 import { shortRun } from './laws.ts'
 import { resolveParameters } from './resolve.ts'
 import { fading, failures, keptFor } from '../run-length/slow-times.ts'

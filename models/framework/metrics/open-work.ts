@@ -1,0 +1,131 @@
+/**
+ * The account of the work that is open in a run of a scenario. Whatever begins work enters it here: requests, calls,
+ * lookups, downloads and messages through their `RequestAccount`, and visits and the jobs of servers as a number.
+ * `model/follow.ts` runs until the account is empty. Other kinds of run keep no such account, and pay nothing for it.
+ */
+import { type Counter, Quantiles, type Simulation, Tally } from '../../../engine/index.ts'
+
+/** What is read of the `RequestAccount` of a cohort. */
+interface Followed {
+  readonly name: string
+  readonly latency: Tally
+  readonly latencies: Quantiles
+  readonly success: number
+  readonly classes: readonly Followed[]
+  readonly counters: readonly Counter[]
+}
+
+/** @internal The requests or messages of an account that begin in the window, whenever they end. */
+export class Cohort {
+  /** The latencies of the successful requests, s. */
+  readonly latency = new Tally('latency')
+  readonly latencies = new Quantiles('latency')
+  failed = 0
+  open = 0
+  /** Whether a request that began after the window has succeeded. */
+  isOvertaken = false
+  /** Whether new requests still join. */
+  admits = true
+  readonly account: Followed
+  /** Whether requests that hang count as failed: see `AccountOptions.overdue`. */
+  mayHang: boolean
+  /** When the window began, and the latest request of it, s. */
+  private from: number
+  private latest = -Infinity
+
+  constructor(sim: Simulation, account: Followed, mayHang: boolean, warmUp: number) {
+    this.account = account
+    this.mayHang = mayHang
+    this.from = warmUp
+    // A model may end its warm-up later by itself.
+    sim.onWarmUpEnd(() => {
+      if (sim.now <= this.from || !this.admits) return
+      this.from = sim.now
+      this.open = this.failed = 0
+      this.latency.reset()
+      this.latencies.reset()
+    })
+  }
+
+  begin(since: number): void {
+    if (this.admits) this.latest = Math.max(this.latest, since)
+    if (this.has(since)) this.open++
+  }
+
+  /** A request has ended in any way. */
+  remove(since: number): void {
+    if (this.has(since)) this.open--
+  }
+
+  succeed(since: number, latency: number): void {
+    if (since > this.latest) this.isOvertaken = true
+    if (!this.has(since)) return
+    this.latency.record(latency)
+    this.latencies.record(latency)
+  }
+
+  fail(since: number): void {
+    if (this.has(since)) this.failed++
+  }
+
+  /** Whether a request belongs to the window. */
+  has(since: number): boolean {
+    return since >= this.from && since <= this.latest
+  }
+}
+
+/** @internal Open work of which only the amount is known. In a system, its name begins with that of its part. */
+export interface Amount {
+  readonly name: string
+  open(): number
+}
+
+/** @internal */
+export class OpenWork {
+  readonly requests: Cohort[] = []
+  /** Jobs that a part has accepted, and does after it has answered its caller. */
+  readonly messages: Cohort[] = []
+  /** Visits, sessions and tasks, which will make further requests. */
+  readonly visits: Amount[] = []
+  /** The jobs at servers, also of callers who have given up. */
+  readonly jobs: Amount[] = []
+  /** Whether the run only waits for such jobs. A part should then start no work of its own. */
+  isEnding = false
+  readonly #sim: Simulation
+  readonly #warmUp: number
+  /** Tells by the name of an account whether its new requests still belong to the window. */
+  #admits: (name: string) => boolean = () => true
+
+  private constructor(sim: Simulation, warmUp: number) {
+    this.#sim = sim
+    this.#warmUp = warmUp
+  }
+
+  /** Opens the account of a run, before its model is built. */
+  static open(sim: Simulation, warmUp: number): void {
+    accounts.set(sim, new OpenWork(sim, warmUp))
+  }
+
+  /** Ends the window for all accounts but some. */
+  admitOnly(admits: (name: string) => boolean): void {
+    this.#admits = admits
+    for (const cohort of this.cohorts) cohort.admits = admits(cohort.account.name)
+  }
+
+  get cohorts(): Cohort[] {
+    return [...this.requests, ...this.messages]
+  }
+
+  addCohort(kind: 'requests' | 'messages', account: Followed, mayHang: boolean): Cohort {
+    const cohort = new Cohort(this.#sim, account, mayHang, this.#warmUp)
+    // A model may open an account with the first request of its kind.
+    cohort.admits = this.#admits(account.name)
+    this[kind].push(cohort)
+    return cohort
+  }
+}
+
+const accounts = new WeakMap<Simulation, OpenWork>()
+
+/** @internal The account of a run; undefined unless the run is that of a scenario. */
+export const openWorkOf = (sim: Simulation): OpenWork | undefined => accounts.get(sim)

@@ -1,0 +1,127 @@
+/**
+ * The parts of a scenario that are *drained*: all the load that reaches them has stopped by the horizon. Their later
+ * work belongs to the window, so their metrics are read at the end of the run. A model that is no system is one part.
+ */
+import { type Counter, TimeWeighted } from '../../../engine/index.ts'
+import { declaredName } from '../metrics/levels.ts'
+import type { Amount, Cohort, OpenWork } from '../metrics/open-work.ts'
+import type { Remark } from '../metrics/remarks.ts'
+import type { Work } from './follow.ts'
+import type { Reading, Running } from './measure.ts'
+import { tallyOf } from './responses.ts'
+import { meanLoadOf } from './scenario.ts'
+
+/** A system puts the name of a part before those of its metrics, statistics and accounts. */
+const partOf = (name: string): string => name.split('.')[0]!
+
+export class Drained {
+  readonly #running: Running
+  readonly #work: OpenWork
+  readonly #parts: readonly string[]
+
+  constructor(running: Running, work: OpenWork) {
+    const loaded = running.plan.scenario.endless.flatMap(({ parts = [] }) => parts)
+    this.#running = running
+    this.#work = work
+    this.#parts = Object.keys(running.model.system?.parts ?? {}).filter((part) => !loaded.includes(part))
+  }
+
+  /** Whether a metric, a statistic or an account belongs to a drained part. */
+  readonly has = (name: string): boolean =>
+    this.#running.plan.scenario.endless.length === 0 || this.#parts.includes(partOf(name))
+
+  /** The open work of the drained parts. */
+  work(): Work {
+    const { model, sim } = this.#running
+    const { requests, messages, visits, jobs } = this.#work
+    const isDrained = ({ account }: Cohort): boolean => this.has(account.name)
+    // The parts of a system enter their jobs themselves. Any other model has them in its resources.
+    const levels = model.system ? [] : sim.monitors.filter((monitor) => monitor instanceof TimeWeighted)
+    const inResources = levels.flatMap((level) => (level.jobs ? { name: level.name, open: () => level.level } : []))
+    return {
+      requests: requests.filter(isDrained),
+      messages: messages.filter(isDrained),
+      visits: visits.filter(({ name }) => this.has(name)),
+      jobs: [...jobs, ...inResources].filter(({ name }) => this.has(name)),
+    }
+  }
+
+  /** The processes that have begun during the run. A timer is a daemon, or begins with the model. */
+  laterProcesses(): Amount[] {
+    const { model, sim, firstProcesses } = this.#running
+    // The nodes of a protocol start their timers again when they restart.
+    if (model.operations !== undefined) return []
+    const processes = sim.livingProcesses.filter(({ daemon, number }) => !daemon && number > firstProcesses)
+    let ended = 0
+    function open(): number {
+      while (processes[ended]?.done) ended++
+      return processes.length - ended
+    }
+    return [{ name: 'processes', open }]
+  }
+
+  /**
+   * Whether the work of the loads that stop fits into the window: by their offered load if that is known, or else by
+   * the queues at the horizon. If it does not, all that work over the length of the window would exceed the capacity.
+   */
+  keepsUp(atHorizon: Reading): boolean {
+    const { model, p, plan } = this.#running
+    const reached = model.system && plan.scenario.stopping.flatMap(({ parts = [] }) => parts)
+    const load = meanLoadOf(model, p, reached)
+    if (load > 0) return load < 1
+    const isQueue = ({ kind, biases, text }: Remark): boolean => kind === 'censored' && !biases && text !== ''
+    return !atHorizon.remarks.some((remark) => isQueue(remark) && (reached?.includes(partOf(remark.subject)) ?? true))
+  }
+
+  /** A warning if rates end at the horizon, and most requests later. */
+  lateEnds(): Remark[] {
+    const { requests = [] } = this.work()
+    if (!requests.some(({ open, latency, failed }) => open > latency.count + failed)) return []
+    const text =
+      'The load exceeds the capacity, and most requests end after the last arrival. Rates cover only the time until then. To measure until the last request has ended, set the horizon to Infinity.'
+    return [{ kind: 'misleading', subject: 'throughput', text }]
+  }
+
+  /** Tells whether a statistic has counted nothing but the work of the window since the horizon. */
+  countsOnlyWork(): (statistic: Counter | TimeWeighted) => boolean {
+    const { sim, plan } = this.#running
+    const { sources, probed = [] } = plan.scenario.script
+    // Unless a model declares its sources, only an empty event list shows that it has no other.
+    const isQuiet = sources !== undefined || sim.pending === 0
+    const complete = this.#work.cohorts.filter(({ isOvertaken }) => !isOvertaken)
+    const ofAccounts = new Set<unknown>(complete.flatMap(({ account }) => account.counters))
+    return (statistic) =>
+      this.has(statistic.name) && (ofAccounts.has(statistic) || (isQuiet && !probed.includes(partOf(statistic.name))))
+  }
+
+  /** The metrics of the drained parts at the end of the run, and those of the other parts at the horizon. */
+  merge(atHorizon: Reading, atEnd: Reading): Reading {
+    const isOfOthers = ({ kind, subject }: Remark): boolean => kind === 'censored' && !this.has(subject)
+    const sparingDrained = (remark: Remark): Remark => ({
+      ...remark,
+      spares: [...(remark.spares ?? []), ...this.#parts],
+    })
+    const responses = Object.keys(atEnd.responses).map((name) => [name, this.#response(name, atHorizon, atEnd)])
+    const sketchesOfOthers = Object.entries(atHorizon.sketches).filter(([name]) => !this.has(name))
+    return {
+      ...atEnd,
+      responses: Object.fromEntries(responses),
+      sketches: { ...atEnd.sketches, ...Object.fromEntries(sketchesOfOthers) },
+      remarks: [
+        ...atEnd.remarks.filter((remark) => !isOfOthers(remark)),
+        ...atHorizon.remarks.filter(isOfOthers).map(sparingDrained),
+      ],
+    }
+  }
+
+  #response(name: string, atHorizon: Reading, atEnd: Reading): number | null {
+    const early = atHorizon.responses[name] ?? null
+    const late = atEnd.responses[name] ?? null
+    if (!this.has(name)) return early
+    const { unit, kind, quantile } = this.#running.model.metrics[declaredName(name)]!
+    if (early === null || late === null || quantile !== undefined || tallyOf(atEnd.given, name)) return late
+    // A model may divide by the clock itself, which has gone on.
+    if (kind === 'utilisation') return Math.max(early, Math.min(late, 1))
+    return unit.endsWith('/s') && Math.abs(early) > Math.abs(late) ? early : late
+  }
+}

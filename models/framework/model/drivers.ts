@@ -1,0 +1,99 @@
+/** How each kind of run is measured once its warm-up is over. `scenario-run.ts` has the driver of scenarios. */
+import type { Censored, StopReason } from '../../../engine/index.ts'
+import { batches, Courses } from '../metrics/courses.ts'
+import { remarksOfParts } from '../metrics/run-end.ts'
+import { emptySketch } from '../metrics/sketch.ts'
+import { brokenLaws, isScripted } from './laws.ts'
+import {
+  audit,
+  type Measured,
+  readResponses,
+  resultOf,
+  type Running,
+  runUntil,
+  type Stretch,
+  trajectoryOf,
+} from './measure.ts'
+import type { RunKind } from './plan.ts'
+import { checkResponses } from './responses.ts'
+import { isOfSteadyState, runScenario } from './scenario-run.ts'
+import { endOfLoad } from './scenario.ts'
+import { seenBacklog } from './seen-backlog.ts'
+
+export const drivers: Record<RunKind, (running: Running) => Stretch<Measured>> = {
+  steady: runWindow,
+  'fixed work': runWindow,
+  periodic: (running) => runWindow(running, running.sim.inspect().censored),
+  scenario: runScenario,
+}
+
+/**
+ * Measures the work that ends in the window. What was open at its start stands in for what is open at its end.
+ * @param carried the waits at the start, where a cycle leaves a backlog to the next
+ */
+function* runWindow(running: Running, carried: readonly Censored[] = []): Stretch<Measured> {
+  const { model, sim, p, plan, run } = running
+  const { laws = {} } = model
+  const { warmUp, horizon } = plan
+  const end = Math.min(horizon, laws.endsAt?.(p) ?? Infinity)
+  const scripted = isScripted(laws, p, warmUp)
+  const hasCourses = run.notesCourses === true && scripted !== true && end > warmUp && end < Infinity
+  const recorder = hasCourses ? new Courses(sim, model.metrics, model.system !== undefined) : undefined
+  const stop = yield* recorder ? runInBatches(running, recorder, end) : runUntil(running, horizon)
+  audit(sim)
+  const reading = readResponses(running, stop, scripted, carried)
+  const isWhole = recorder?.isComplete && (stop === 'horizon' || end < horizon)
+  const courses = isWhole ? recorder.of(reading.given) : undefined
+  // Little's law needs the times of all customers, also of those that starve.
+  const checked = reading.remarks.some(({ kind }) => kind === 'censored') ? { ...laws, little: [] } : laws
+  const backlog = () => seenBacklog(sim, reading.accounts)
+  const ofLaws = brokenLaws(checked, p, reading.responses, sim.now - warmUp, courses, backlog)
+  const result = resultOf(running, reading, scripted === true, ofLaws)
+  return { ...result, ...(courses && { courses, ...(scripted === false && { isSteady: true }) }) }
+}
+
+/** Runs in batches of equal length up to the expected `end`. The last batch lasts until the run really ends. */
+function* runInBatches(running: Running, courses: Courses, end: number): Stretch {
+  const { warmUp, horizon } = running.plan
+  for (let i = 1; ; i++) {
+    const stop = yield* runUntil(running, i === batches ? horizon : warmUp + ((end - warmUp) * i) / batches)
+    courses.note()
+    if (i === batches || stop === 'stopped') return stop
+  }
+}
+
+/** Reads the metrics at the end of each interval and resets them, as the end of a warm-up does. */
+export function* runSeries(running: Running, intervals: number): Stretch<Measured> {
+  const { model, sim, p, plan, run } = running
+  const { warmUp, horizon } = plan
+  const { percentiles = [] } = run
+  // The last interval of a log would lack values if the run ended with its last request.
+  if (plan.kind === 'scenario' && horizon === endOfLoad(plan.scenario)) sim.scheduleAt(horizon, () => {})
+  const names = [...Object.keys(model.metrics), ...percentiles.map(({ name }) => name)]
+  const series = Object.fromEntries(names.map((name): [string, (number | null)[]] => [name, []]))
+  const observed: Record<string, string[]> = {}
+  let stop: StopReason = 'horizon'
+  for (let i = 1; i <= intervals; i++) {
+    const end = i === intervals ? horizon : warmUp + ((horizon - warmUp) * i) / intervals
+    if (stop === 'horizon') stop = yield* runUntil(running, end)
+    // A model that has ended by itself stays as it is: levels keep their values, and rates are 0.
+    if (stop !== 'horizon') sim.idleUntil(end)
+    const read = checkResponses(model, running.read(), percentiles)
+    // A level of a key may first appear in any interval.
+    for (const name of Object.keys(read.responses)) series[name] ??= Array.from({ length: i - 1 }, () => null)
+    for (const [name, values] of Object.entries(series)) values.push(read.responses[name] ?? null)
+    for (const [name, sketch] of Object.entries(read.sketches))
+      (observed[name] ??= Array.from({ length: intervals }, () => emptySketch))[i - 1] = sketch
+    sim.endWarmUp()
+  }
+  audit(sim)
+  // A series has no responses, so the only warnings are about the parts and the load.
+  const remarks = [...remarksOfParts(sim), ...brokenLaws(model.laws ?? {}, p, {}, horizon - warmUp)]
+  return {
+    responses: Object.fromEntries(names.map((name) => [name, null])),
+    sketches: Object.fromEntries(Object.entries(observed).map(([name, texts]) => [name, texts.join('|')])),
+    remarks: remarks.filter((remark) => plan.kind !== 'scenario' || !isOfSteadyState(remark)),
+    ...trajectoryOf(sim, stop),
+    series,
+  }
+}

@@ -1,0 +1,126 @@
+/** Follows the open work of a scenario to its end, one instant at a time, and decides when the rest of it never ends. */
+import { Stalled, type StopReason } from '../../../engine/index.ts'
+import type { Amount, Cohort, OpenWork } from '../metrics/open-work.ts'
+import { lastChange } from '../run-length/episodes.ts'
+import { largest } from '../values/extremes.ts'
+import { type Running, runUntil, type Stretch } from './measure.ts'
+
+/** Open work gets at least this many further horizons. A queue that is served in order drains in them up to a load of 5. */
+export const furtherHorizons = 4
+/** Timers may go on for ever, so work that makes no progress is given up after this many events. */
+const idleEvents = 1e5
+
+/** Some of the open work of a run. */
+export type Work = Partial<Pick<OpenWork, 'requests' | 'messages' | 'visits' | 'jobs'>>
+
+interface FollowOptions {
+  /** Set if the load goes on, and may lengthen a queue: the work then gets no more than `furtherHorizons`. */
+  readonly isLoaded?: boolean
+  /** Is called after each instant in which a request or a message has ended. */
+  readonly onEnd?: () => void
+}
+
+export class Follower {
+  /** `horizon` while the run can go on. */
+  stop: StopReason
+  #hasGivenUp = false
+  readonly #running: Running
+  readonly #account: OpenWork
+
+  constructor(running: Running, account: OpenWork, stop: StopReason = 'horizon') {
+    this.#running = running
+    this.#account = account
+    this.stop = stop
+  }
+
+  /** Whether the work that is left will never end: nothing is left to happen, or it has long made no progress. */
+  get isStuck(): boolean {
+    return this.#hasGivenUp || this.#running.sim.pending === 0
+  }
+
+  /** A stall is no error, since the accounts report the requests that it leaves open. */
+  *runUntil(end: number): Stretch<void> {
+    try {
+      this.stop = yield* runUntil(this.#running, end)
+    } catch (error) {
+      if (!(error instanceof Stalled)) throw error
+      this.#running.sim.idleUntil(end)
+      this.stop = 'empty'
+    }
+  }
+
+  /** Runs until some work has ended, or is stuck. Work is not stuck before the last fault has ended. */
+  *follow(work: Work, { isLoaded = false, onEnd }: FollowOptions = {}): Stretch<void> {
+    const { sim, plan, isPaused } = this.#running
+    const { faults, lateFaults } = plan.scenario
+    const calmFrom = largest([0, ...[...faults, ...lateFaults].map(lastChange)])
+    const start = sim.now
+    const deadline = start * (1 + furtherHorizons)
+    const backlog = new Backlog(work)
+    let progress = { time: start, events: sim.executed }
+    while (this.stop === 'horizon' && !backlog.isEmpty) {
+      this.#hasGivenUp = sim.now > Math.max(deadline, calmFrom) && sim.executed - progress.events > idleEvents
+      if (this.#hasGivenUp) return
+      this.#account.isEnding = backlog.hasOnlyJobs
+      const stop = sim.pending === 0 ? 'empty' : sim.runInstant(isLoaded ? deadline : Infinity)
+      if (stop === 'horizon')
+        return void (this.#hasGivenUp = deadline >= calmFrom && 2 * progress.time <= start + deadline)
+      if (stop !== undefined && isPaused(stop)) yield
+      else if (stop !== undefined) this.stop = stop
+      const change = backlog.update()
+      if (change !== undefined) progress = { time: sim.now, events: sim.executed }
+      if (change === 'ended') onEnd?.()
+    }
+  }
+}
+
+const sum = <T>(all: readonly T[] = [], amount: (item: T) => number): number =>
+  all.reduce((total, item) => total + amount(item), 0)
+const inCohorts = (cohorts?: readonly Cohort[]): number => sum(cohorts, ({ open }) => open)
+const inAmounts = (amounts?: readonly Amount[]): number => sum(amounts, (amount) => amount.open())
+
+/** What is left of some work, and whether it gets less. */
+class Backlog {
+  /** Requests, messages and visits. */
+  #open = 0
+  /** Jobs are counted only while nothing else is open. */
+  #jobs = 0
+  #endedRequests = 0
+  #leastOpen = Infinity
+  #leastJobs = Infinity
+  readonly #work: Work
+
+  constructor(work: Work) {
+    this.#work = work
+    this.update()
+  }
+
+  get isEmpty(): boolean {
+    return this.#open + this.#jobs === 0
+  }
+
+  get hasOnlyJobs(): boolean {
+    return this.#open === 0
+  }
+
+  /**
+   * Counts again. A window has a finite number of requests, so the end of each is progress. Messages and jobs may come
+   * and go for ever, so only a new low is.
+   * @returns `ended` if a request or a message has ended, and `other` for any other progress
+   */
+  update(): 'ended' | 'other' | undefined {
+    const { requests, messages, visits, jobs } = this.#work
+    const sent = inCohorts(requests) + inCohorts(messages)
+    const open = sent + inAmounts(visits)
+    const endedRequests = sum(requests, ({ latency, failed }) => latency.count + failed)
+    const hasEnded = endedRequests > this.#endedRequests || open < this.#leastOpen || (open === 0 && this.#open > 0)
+    this.#open = open
+    this.#endedRequests = endedRequests
+    this.#jobs = open === 0 ? inAmounts(jobs) : 0
+    if (hasEnded) this.#leastOpen = open
+    const hasFewerJobs = open === 0 && this.#jobs < this.#leastJobs
+    if (hasFewerJobs) this.#leastJobs = this.#jobs
+    const onlyThinks = sent === 0 && open > 0
+    return hasEnded ? 'ended' : hasFewerJobs || onlyThinks ? 'other' : undefined
+  }
+}

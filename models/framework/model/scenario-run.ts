@@ -1,0 +1,98 @@
+/**
+ * The driver of a scenario. It measures the work that began in the window, and follows that work to its end.
+ * `drained.ts` says which parts get no other work after the horizon, and `cohort-responses.ts` gives the latencies and
+ * success rates of the window's requests.
+ * @source Law, Simulation Modeling and Analysis, 9.3 and 9.4.
+ */
+import { type StopReason, TimeWeighted } from '../../../engine/index.ts'
+import { Averages } from '../metrics/averages.ts'
+import { type OpenWork, openWorkOf } from '../metrics/open-work.ts'
+import { censoredFraction, type Remark } from '../metrics/remarks.ts'
+import { caught } from '../values/value-problem.ts'
+import { cohortsBehind, withCohorts } from './cohort-responses.ts'
+import { Drained } from './drained.ts'
+import { Follower } from './follow.ts'
+import {
+  audit,
+  type Measured,
+  type Reading,
+  readResponses,
+  resultOf,
+  type Running,
+  runUntil,
+  type Stretch,
+} from './measure.ts'
+import { endOfLoad } from './scenario.ts'
+
+/** Whether a remark only says that a run is not in a steady state. */
+export const isOfSteadyState = ({ kind, overstates }: Remark): boolean =>
+  kind === 'unstable' || (kind === 'short' && !overstates)
+
+export function* runScenario(running: Running): Stretch<Measured> {
+  const { sim, plan } = running
+  const end = endOfLoad(plan.scenario)
+  const work = openWorkOf(sim)!
+  const measured = yield* end !== undefined && end <= plan.horizon
+    ? runAndDrain(running, work, end)
+    : runUnderLoad(running, work)
+  return { ...measured, remarks: measured.remarks.filter((remark) => !isOfSteadyState(remark)) }
+}
+
+/** The load goes on. The metrics and the trajectory are those of the window, whose requests are then followed. */
+function* runUnderLoad(running: Running, work: OpenWork): Stretch<Measured> {
+  const follower = new Follower(running, work, yield* runUntil(running, running.plan.horizon))
+  audit(running.sim)
+  const reading = read(running, follower.stop)
+  const result = resultOf(running, reading, true)
+  const cohorts = cohortsBehind(running.model, work, reading)
+  work.admitOnly(() => false)
+  yield* follower.follow({ requests: work.requests, messages: work.messages }, { isLoaded: true })
+  return withCohorts(running, cohorts, reading, result, follower.isStuck)
+}
+
+/** A load stops by the horizon, at `end`. The run goes on until its work is done. */
+function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Measured> {
+  const { model, sim, plan } = running
+  const drained = new Drained(running, work)
+  const averages = new Averages(sim, plan.warmUp)
+  const follower = new Follower(running, work)
+  const isOpenEnded = plan.horizon === Infinity
+  // The requests of a batch arrive in the first instant.
+  yield* follower.runUntil(isOpenEnded ? Math.max(end, sim.now + Number.MIN_VALUE) : plan.horizon)
+  averages.endWindow()
+  if (isOpenEnded) yield* follower.follow(drained.work(), { onEnd: () => averages.endWindow() })
+  // A model may give its metrics only at the end of a run.
+  const early = isOpenEnded ? undefined : caught(Error, () => read(running, follower.stop))
+  const atHorizon = early instanceof Error ? undefined : early
+  const keepsUp = atHorizon !== undefined && drained.keepsUp(atHorizon)
+  const ofLateEnds = isOpenEnded || keepsUp ? [] : drained.lateEnds()
+  const horizon = sim.now
+
+  work.admitOnly(drained.has)
+  if (plan.scenario.script.sources === undefined) {
+    // The model may have a load that it does not declare, so its requests count only while a visit may send them.
+    yield* follower.follow({ jobs: drained.laterProcesses() })
+    work.admitOnly(() => false)
+  }
+  yield* follower.follow({ ...drained.work(), requests: work.requests, messages: work.messages })
+  audit(sim)
+
+  averages.fix(keepsUp ? drained.countsOnlyWork() : () => false)
+  const atEnd = read(running, follower.stop)
+  const reading = atHorizon === undefined ? atEnd : drained.merge(atHorizon, atEnd)
+  const result = resultOf(running, { ...reading, remarks: [...reading.remarks, ...ofLateEnds] }, true, [], horizon)
+  return withCohorts(running, cohortsBehind(model, work, atEnd), atEnd, result, follower.isStuck)
+}
+
+/** The responses, with a warning for each resource that serves many jobs beside those that it has started. */
+function read(running: Running, stop: StopReason): Reading {
+  const reading = readResponses(running, stop, true)
+  const serving = running.sim.monitors
+    .filter((monitor) => monitor instanceof TimeWeighted)
+    .filter(
+      ({ level, jobs }) =>
+        stop === 'horizon' && level > Math.max(1, censoredFraction * (jobs?.started?.count ?? Infinity)),
+    )
+  const ofServing = serving.map(({ name }): Remark => ({ kind: 'censored', subject: name, text: '' }))
+  return { ...reading, remarks: [...reading.remarks, ...ofServing] }
+}
