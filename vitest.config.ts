@@ -17,7 +17,7 @@ const quick = [
   'engine/**/*.test.ts',
   'models/{threads/thread-pool,servers/organisation,rpc/retries,p2p/chord,p2p/bittorrent}/**/*.test.ts',
   'models/framework/catalogue/every-model/fingerprints.test.ts',
-  'bench/properties/{hosts,networks,relations,requests}/*.test.ts',
+  'bench/properties/{hosts,networks,relations,requests,runs}/*.test.ts',
   'cli/every-command.test.ts',
   '.ci/*.test.ts',
 ]

@@ -130,6 +130,10 @@ export const benches: Readonly<Record<string, Bench>> = {
     subject: 'wrong answers without a flag, and false alarms, on random queues, lookups and downloads',
     command: 'build/bench/properties/requests/main.js',
   },
+  runs: {
+    subject: 'default runs of random loads and faults against relations that need no known answer',
+    command: 'build/bench/properties/runs/main.js',
+  },
   scale: {
     subject: 'the cost of a job at ten times the servers, clients, nodes or sites',
     command: 'build/bench/speed/scale/main.js',
