@@ -9,7 +9,7 @@ import { builtinModules } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { transform } from 'esbuild'
-import { build, type ChunkingContext, type ModuleInfo, type OutputChunk } from 'rolldown'
+import { build, type ChunkingContext, type ModuleInfo, type OutputChunk, type Plugin } from 'rolldown'
 import { esmExternalRequirePlugin } from 'rolldown/plugins'
 import { globSync } from 'tinyglobby'
 import { buildRoot, distRoot, packageRoot } from '../models/framework/package-root.ts'
@@ -97,8 +97,28 @@ const groups: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
+/** The modules of the engine that the framework of models does not use. Only a model that uses one of them loads them. */
+const engineExtras = [
+  'engine/index.js',
+  'engine/monitor/{chrome-trace,level-with-gaps,p2-quantile,trace,weighted-tally}.js',
+  'engine/network/{index,conformance/*,shared/*}.js',
+  'engine/network/{faults/failure-detector,packet/network,topology/explicit-routes}.js',
+  'engine/network/fluid/{bottleneck-fair,cpu,disk,parallel-task}.js',
+  'engine/network/transport/{datagrams,reliable,request-reply,tcp-connection}.js',
+  'engine/process/{compare-clocks,local-clock}.js',
+  'engine/resource/{batch,container,deadlock,finish-heap,holding,locks,processor-sharing}.js',
+  'engine/resource/{customers,schedule-sum,seize,stint,store,store-requests}.js',
+  'engine/time/logical-clocks.js',
+]
+
+/** heap-js marks its classes in TypeScript's old way, so a bundler would keep the asynchronous heap that nothing uses. */
+const pureClasses: Plugin = {
+  name: 'pure-classes',
+  transform: { filter: { id: /heap-js/ }, handler: (code) => code.replaceAll('/** @class */', '/* @__PURE__ */') },
+}
+
 /** The name of the chunk of each module that is in a group. */
-function chunkNames(graph: ChunkingContext): Map<string, string> {
+function chunkNames(graph: ChunkingContext, extras: ReadonlySet<string>): Map<string, string> {
   const closure = (paths: readonly string[], edges: (module: ModuleInfo) => string[]): Set<string> => {
     const ids = new Set(paths.map((path) => join(buildRoot, path)))
     for (const id of ids) {
@@ -108,7 +128,7 @@ function chunkNames(graph: ChunkingContext): Map<string, string> {
     return ids
   }
   const inBrowsers = closure(forBrowsers, (module) => [...module.importedIds, ...module.dynamicallyImportedIds])
-  const names = new Map<string, string>()
+  const names = new Map(Array.from(extras, (id) => [id, 'extras']))
   const imported = (paths: readonly string[]): Set<string> => closure(paths, (module) => module.importedIds)
   // A command may need the results without a study, or the other way round. What both import is a chunk of its own.
   const ofStudies = imported([...groups['systems']!, ...groups['studies']!])
@@ -142,6 +162,7 @@ export async function bundle(): Promise<string[]> {
   const installed = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies })
   // Every run needs these two, and Node is slow to import a CommonJS module.
   const external = installed.filter((name) => !['heap-js', 'seedrandom'].includes(name))
+  const extras = new Set(globSync(engineExtras, { cwd: buildRoot }).map((path) => join(buildRoot, path)))
   let names: Map<string, string> | undefined
   const { output } = await build({
     cwd: packageRoot,
@@ -154,12 +175,14 @@ export async function bundle(): Promise<string[]> {
     platform: 'neutral',
     external: [/^#csv-/, ...external.map((name) => new RegExp(`^${name}(/|$)`))],
     checks: { ineffectiveDynamicImport: false, pluginTimings: false },
-    plugins: [esmExternalRequirePlugin({ external: [/^node:/, ...builtinModules] })],
+    plugins: [pureClasses, esmExternalRequirePlugin({ external: [/^node:/, ...builtinModules] })],
     // Packages get their builds for browsers, which run in Node too. That of pdfkit could not read the font.
     resolve: {
       mainFields: ['module', 'main'],
       alias: { pdfkit: join(packageRoot, 'node_modules/pdfkit/js/pdfkit.node.mjs') },
     },
+    // Otherwise every import of `engine/index.js` would load the extras for the sake of their side effects.
+    treeshake: { moduleSideEffects: (id) => (extras.has(id) ? false : undefined) },
     optimization: { pifeForModuleWrappers: false },
     preserveEntrySignatures: 'allow-extension',
     output: {
@@ -173,7 +196,7 @@ export async function bundle(): Promise<string[]> {
       minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
       codeSplitting: {
         includeDependenciesRecursively: false,
-        groups: [{ debugName: 'groups', name: (id, graph) => (names ??= chunkNames(graph)).get(id) }],
+        groups: [{ debugName: 'groups', name: (id, graph) => (names ??= chunkNames(graph, extras)).get(id) }],
       },
     },
   })

@@ -6,7 +6,7 @@ import { amount, defineModel } from '../../models/framework/model/definition.ts'
 import { onDisk } from '../study/files/library.ts'
 import { readClaim } from '../study/metrics/read-claim.ts'
 import { StudyText } from '../study/text/text.ts'
-import { readVariants } from '../study/variants/read-variants.ts'
+import { resolveStudy } from '../study/resolve.ts'
 import { sweep } from './index.ts'
 
 const run = { warmUp: 5, horizon: 55, replications: 4 }
@@ -117,12 +117,16 @@ it.each([
   [Array.from({ length: 99 }, (_, i) => `  v${i}:`).join('\n'), /101 variants; expected at most 100/],
 ])('refuses a study with its place, before any run: case %#', async (more, message) => {
   const text = `variants:\n  a: { model: queueing/mmc }\n  b: { model: p2p/chord }\n${more}\n`
-  await expect(async () => readVariants('s', new StudyText('s.yaml', text), onDisk('.'))).rejects.toThrow(message)
+  await expect(async () =>
+    resolveStudy({ name: 's', source: new StudyText('s.yaml', text), library: onDisk('.') }),
+  ).rejects.toThrow(message)
 })
 
 it('keeps the order of variants whose names are numbers', async () => {
   const text = new StudyText('s.yaml', 'model: queueing/mmc\nvariants: { z: {}, 10: {}, 2: {} }')
-  expect((await readVariants('s', text, onDisk('.'))).description.factors[0]!.levels).toEqual(['z', 10, 2])
+  expect(
+    (await resolveStudy({ name: 's', source: text, library: onDisk('.') })).description.factors[0]!.levels,
+  ).toEqual(['z', 10, 2])
 })
 
 it('says which levels a claim could not compare', async () => {

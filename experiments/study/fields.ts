@@ -63,6 +63,12 @@ function namesOfClasses(root: Place, set: readonly string[]): string[] {
   return [...set.filter((name) => name === 'class'), ...[...set, ...shown.split(/[^\w.]/)].filter(isSlowdown)]
 }
 
+/** Whether the charts of a study may decide which fields its model has: they name a slowdown or a derived value. */
+export function chartsShapeModel(root: Place): boolean {
+  const words = JSON.stringify(root.at('charts').value ?? []).split(/[^\w.]/)
+  return words.some((word) => isSlowdown(word) || (!word.includes('.') && root.at('derive', word).value !== undefined))
+}
+
 /** Whether a name such as `slo` is a factor or a variable of the study's own. A model has a field only where a study asks for it. */
 function isOwnName(root: Place, name: string): boolean {
   if (name.includes('.')) return false

@@ -1,9 +1,13 @@
+/** Which metrics matter most if the user names none: for a study, for a single setting, and for the length of runs. */
+import { directionOf } from '../../analysis/metric-kind.ts'
 import type { StudyDescription } from '../../analysis/record.ts'
+import type { Model } from '../../models/framework/model/definition.ts'
 import { presentation as bittorrent } from '../../models/p2p/bittorrent/presentation.ts'
 import { presentation as chord } from '../../models/p2p/chord/presentation.ts'
 import { presentation as rpc } from '../../models/rpc/retries/presentation.ts'
 import { presentation as servers } from '../../models/servers/organisation/presentation.ts'
 import { presentation as pool } from '../../models/threads/thread-pool/presentation.ts'
+import type { SingleRunStudy } from './run-settings/single-run.ts'
 
 /** The five main models, which `list` shows first and `describe` in full, each with the metrics that `run` shows first. */
 export const mainModels: ReadonlyMap<string, readonly string[]> = new Map<string, readonly string[]>([
@@ -27,4 +31,16 @@ export function mainMetricsOf({ model, metrics, gated = [] }: StudyDescription):
     (names) => names.filter((one) => single.includes(one)),
   )
   return (choices.find((names) => names.length > 0) ?? []).slice(0, mostDrawn)
+}
+
+/** The metrics that `run` shows first: those that the study measures, then those that the clients see. */
+export function mainMetricsOfRun({ model, measure, listed = [] }: SingleRunStudy): string[] {
+  const goodputs = Object.keys(model.metrics).filter((name) => model.metrics[name]!.withinSlo)
+  const seen = model.mainMetrics ?? model.seenByClients ?? []
+  return measure === undefined ? [...listed, ...seen, ...goodputs] : []
+}
+
+/** The metrics of a model that decide whether its runs are long enough, if no study names them. */
+export function judgedMetricsOf({ metrics, mainMetrics = [], seenByClients = Object.keys(metrics) }: Model): string[] {
+  return [...mainMetrics, ...seenByClients.filter((name) => directionOf(metrics[name]!) !== undefined)]
 }

@@ -5,7 +5,7 @@ import { resolveParameters } from '../../models/framework/model/resolve.ts'
 import { coordinatesOf, withContent } from '../../models/framework/network/sites.ts'
 import { readStudy } from './study.ts'
 import { StudyText } from './text/text.ts'
-import { readVariants } from './variants/read-variants.ts'
+import { resolveStudy } from './resolve.ts'
 
 type Files = Record<string, string>
 
@@ -52,7 +52,7 @@ it('lets a variant replace the source of latencies, and keep the other keys and 
   const text = `network: { topology: dumbbell, linkLatency: 1ms, loss: 1% }
 faults: [{ kind: delay, by: 1ms }]
 variants: { a: { model: p2p/chord }, b: { model: p2p/kademlia, network: { latency: 5ms } } }`
-  const { variants } = await readVariants('s', source(text), library({}))
+  const { variants } = await resolveStudy({ name: 's', source: source(text), library: library({}) })
   expect(variants[1]!.study.points[0]).toMatchObject({
     'network.topology': 'none',
     'network.loss': 0.01,
@@ -64,7 +64,7 @@ it('reads a file once for all variants and design points', async () => {
   let reads = 0
   const readText = (): string => (reads++, matrix)
   const text = 'model: p2p/chord\nnetwork: { matrix: m }\nvary: { nodes: [8, 9] }\nvariants: { a: {}, b: {} }'
-  await readVariants('s', source(text), { ...library({}), readText })
+  await resolveStudy({ name: 's', source: source(text), library: { ...library({}), readText } })
   expect(reads).toBe(1)
 })
 

@@ -4,6 +4,7 @@
  */
 import type { Variant } from '../../analysis/record.ts'
 import { joinedDescription } from '../../analysis/variants.ts'
+import { mainMetricsOf } from './main-metrics.ts'
 import type { Study, StudyTable } from './study.ts'
 
 /** A variant that is ready to run. */
@@ -14,17 +15,32 @@ export interface StudyVariant<S extends Study = Study> extends Omit<Variant, 'st
 /** The description, with its charts, and the design points cover all variants. Only a variant has a model to run. */
 export interface ResolvedStudy<S extends Study = Study> extends StudyTable, Pick<Study, 'name' | 'file' | 'source'> {
   readonly variants: readonly StudyVariant<S>[]
+  readonly mainMetrics: readonly string[]
 }
 
 /** A plain study as the only variant of a resolved study. */
 export function asResolved<S extends Study>(study: S): ResolvedStudy<S> {
   const { name, file, source, description, model, points } = study
-  return { name, file, source, description, model, points, variants: [{ name: '', folder: '', study }] }
+  const variants = [{ name: '', folder: '', study }]
+  return { name, file, source, description, model, points, variants, mainMetrics: mainMetricsOf(description) }
 }
 
-/** The inverse of `asResolved`, for what belongs to one system, such as measurements. Undefined for named variants. */
+/**
+ * The inverse of `asResolved`; undefined for named variants. It is for code that depends on the layout of the results,
+ * where only named variants have subfolders and joined tables. Commands never call it.
+ */
 export function plainStudyOf<S extends Study>({ variants }: ResolvedStudy<S>): S | undefined {
   return variants.find(({ name }) => name === '')?.study
+}
+
+/**
+ * The only design of a study, for work on one real system, such as measuring it.
+ * @throws the refusal, if the study has named variants
+ */
+export function onlyDesignOf(resolved: ResolvedStudy, refusal: string): Study {
+  const plain = plainStudyOf(resolved)
+  if (plain === undefined) throw new Error(refusal)
+  return plain
 }
 
 /** A resolved study with the study of each variant replaced. */

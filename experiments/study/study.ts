@@ -12,6 +12,7 @@
  *
  * Models and files come from a `StudyLibrary`, so a browser can read a study too; `files/` has the one for Node.
  * `setting.ts` prepares a single setting. `design/plan.ts` turns a study into runs.
+ * `describeAgain` repeats only step 7 and the run settings, for other charts or another window.
  * `resolve.ts` is the entry for commands: it reads each variant of a study in this way (`variants/`).
  * @module
  */
@@ -47,7 +48,7 @@ import { type PolicyLibrary, withPoliciesOfStudy } from './policies.ts'
 import { shownParameters } from './labels/shown-parameters.ts'
 import { faultMarks } from './labels/of-faults.ts'
 import { wordingOf } from './labels/of-study.ts'
-import { makePoints, readFactors } from './factors/points.ts'
+import { makePoints, readFactors, type StudyPoints } from './factors/points.ts'
 import { checkContradictions } from './system/presets.ts'
 import { ClaimProblem, readClaim } from './metrics/read-claim.ts'
 import { derivedNames, readDerivedMetrics } from './metrics/read-derived-metrics.ts'
@@ -60,9 +61,8 @@ import type { StudySource } from './text/text.ts'
 import { readValues } from './factors/values.ts'
 import { ObjectiveError, readObjective } from './metrics/read-objective.ts'
 import { directionOf } from '../../analysis/metric-kind.ts'
-import { hasVariants, variantNames } from './variants/overlay.ts'
+import { refuseVariants } from './variants/overlay.ts'
 import { withCommonNames } from './variants/shared-metrics.ts'
-import { commandLine } from '../../analysis/command-line.ts'
 import { withFieldsOfStudy } from './fields.ts'
 import { withFreeFactors } from './factors/free-factors.ts'
 import { readFreeFactors } from './factors/read-free-factors.ts'
@@ -79,7 +79,7 @@ export interface Study extends PlannedStudy {
   readonly question: string | undefined
   /** How the design points came about. */
   readonly design: StudyDesign
-  /** The study as it was written, and where each key stands. */
+  /** The study as it was written, and where each key is. */
   readonly content: StudyContent
   readonly source: StudySource
   /** The values under `fix`, and the switches that the stated values need. */
@@ -106,7 +106,7 @@ export interface StudyLibrary extends PolicyLibrary {
   /** Names of the models that there are. */
   modelNames(): Promise<readonly string[]>
   /** A model by what the study calls it, which may be the path of its file; undefined when there is none. */
-  findModel(given: string): Promise<FoundModel | undefined>
+  findModel(name: string): Promise<FoundModel | undefined>
   /**
    * What it takes to make a model of the parts that a study lists; without it there are only models.
    * @param ownParts paths of files with kinds of parts, from the folder of the study; each is a kind by its path and by its name
@@ -132,25 +132,17 @@ export async function readStudy(
   library: StudyLibrary,
   pointsOf: typeof makePoints = makePoints,
 ): Promise<Study> {
-  if (hasVariants(source)) {
-    const names = variantNames(source)
-    const option = commandLine(['--set', `variant=${names[0]}`])
-    throw source.error(
-      ['variants'],
-      `this takes one design, and the study has variants: ${names.join(', ')}. Choose one with ${option}`,
-      'key',
-    )
-  }
+  refuseVariants(source)
   const [shaped, problems] = shapeOf(name, withSiteFaultsApart(source))
   if (shaped === undefined) throw together(problems)
   try {
     const declared = await declaredModel(name, shaped, library)
     // Which keys a network has depends on the model. They become values under `fix`, whose types are checked too.
     const withNetwork = withNetworkFixed(shaped.source, declared.model)
-    const [text = shaped, ofNetwork = []] = withNetwork === shaped.source ? [] : shapeOf(name, withNetwork)
-    for (const problem of ofNetwork) problems.push(problem)
-    const found = { ...declared, model: await modelOfStudy(text, declared.model, library) }
-    const reading = { name, ...text, library, pointsOf }
+    const [completed = shaped, networkProblems = []] = withNetwork === shaped.source ? [] : shapeOf(name, withNetwork)
+    for (const problem of networkProblems) problems.push(problem)
+    const found = { ...declared, model: await modelOfStudy(completed, declared.model, library) }
+    const reading = { name, ...completed, readText: library.readText, pointsOf }
     if (problems.length === 0) return await checkedStudy(reading, found)
     for (const problem of problemsOfKeys(reading, found.model)) problems.push(problem)
   } catch (error) {
@@ -158,6 +150,20 @@ export async function readStudy(
     if (error instanceof StudyError) problems.push(error)
   }
   throw together(problems)
+}
+
+/**
+ * A study under a new source, with the model and the design points that it has. So the source may differ only in its
+ * file, its window, and charts for which `chartsShapeModel` is false.
+ * @throws {StudyError} as `readStudy`
+ */
+export async function describeAgain(study: Study, source: StudySource): Promise<Study> {
+  const { name, model, points, fixed, design, readText } = study
+  const { factors, data } = study.description
+  const [shaped, problems] = shapeOf(name, withNetworkFixed(withSiteFaultsApart(source), model))
+  if (problems.length > 0) throw together(problems)
+  const pointsOf = (): StudyPoints => ({ points, switches: fixed, factors: [...factors], design })
+  return await checkedStudy({ name, ...shaped!, readText, pointsOf }, { model, ...(data && { data }) })
 }
 
 /** A study whose keys and types are right. */
@@ -206,7 +212,7 @@ async function checkedStudy(reading: Reading, found: FoundModel): Promise<Study>
 }
 
 /** What is wrong with the keys that need nothing but the model to be checked. */
-function problemsOfKeys({ root, content, library }: Reading, model: Model): StudyError[] {
+function problemsOfKeys({ root, content, readText }: Reading, model: Model): StudyError[] {
   const checks = [
     () => void readMeasure(root, content, model),
     () =>
@@ -221,41 +227,42 @@ function problemsOfKeys({ root, content, library }: Reading, model: Model): Stud
     () => void readFactors(root.at('vary'), content, model, content.design !== undefined),
     () => void readValues(root.at('opening'), content.opening, model),
   ]
-  return withFiles(inputReader(library.readText, content.logs), () =>
+  return withFiles(inputReader(readText, content.logs), () =>
     checks.map((check) => caught(StudyError, check)).filter((result) => result instanceof StudyError),
   )
 }
 
 interface Reading extends Shaped {
   readonly name: string
-  readonly library: StudyLibrary
+  readonly readText: TextReader
   readonly pointsOf: typeof makePoints
 }
 
 async function studyOf(
-  { name, source, root, library, pointsOf }: Reading,
+  { name, source, root, readText, pointsOf }: Reading,
   content: StudyContent,
   found: FoundModel,
 ): Promise<Study> {
   const { model } = found
-  // A variant measures what the charts and claims of its study need, and has none itself.
+  // A variant measures what the charts and claims of its study need, but has no charts or claims itself.
   const { figures: _figures, claims: _claims, ...rest } = content
   const variantContent: StudyContent = source.variant === undefined ? content : { ...rest, charts: [] }
   const metrics = readMeasure(root, content, model)
   const isOverTime = content.charts?.some(({ kind }) => kind === 'timeseries') === true
-  const asked = { ...(isOverTime && { series: usualSeries }), ...content.run }
-  const { windowsAt, ...run } = readRun(root.at('run'), asked, model, metrics, content.metrics)
+  const runKeys = { ...(isOverTime && { series: usualSeries }), ...content.run }
+  const { windowsAt, ...run } = readRun(root.at('run'), runKeys, model, metrics, content.metrics)
   // Imported on demand: it loads the solvers, which only control variates of a system need.
   const controls =
     run.control !== undefined && hasFormulas(model) ? await import('./run-settings/controls.ts') : undefined
-  const { design, ...planned } = withFiles(inputReader(library.readText, content.logs), () => {
+  const planned = withFiles(inputReader(readText, content.logs), () => {
     const firstRuns = { seed: run.seed, replications: Math.max(run.replications, run.series?.replications ?? 0) }
-    const { points, switches, factors, design } = pointsOf(root, content, model, firstRuns, library.readText)
+    const { points, switches, factors, design } = pointsOf(root, content, model, firstRuns, readText)
     checkContradictions(root, content, model, points)
     checkReplaced(root, model, points)
-    const { control: named = [], ...others } = run
+    const { control: namedControls = [], ...uncontrolledRun } = run
     const counts = run.replicationRule ?? { min: run.replications, max: run.replications }
-    const control = controls?.readControls(root.at('run', 'control'), named, model, points, counts) ?? named
+    const control =
+      controls?.readControls(root.at('run', 'control'), namedControls, model, points, counts) ?? namedControls
     const { windows, ...window } = windowsAt(points)
     const fixed = { ...readValues(root.at('fix'), content.fix, model), ...switches }
     const study = plannedStudy(found, {
@@ -268,7 +275,7 @@ async function studyOf(
       derived: readDerivedMetrics(root, content, model, points),
       points,
       ...window,
-      ...(control.length > 0 ? { ...run, control } : others),
+      ...(control.length > 0 ? { ...run, control } : uncontrolledRun),
       ...(windows && { windows }),
       addsReplications: content.run?.replications === undefined,
       ...(design.kind !== 'full' && { design: design.kind }),
@@ -279,32 +286,27 @@ async function studyOf(
     })
     const faults = isOverTime && faultMarks(model, points, study.description.horizon)
     const wording = { ...wordingOf(model, study.description, content.vary), ...faults }
-    const stated = shownParameters(model, study.description, content, points)
-    const description = { ...withGated(study.description, root, content, model), wording, shownParameters: stated }
+    const parametersShown = shownParameters(model, study.description, content, points)
+    const description = {
+      ...withGated(study.description, root, content, model),
+      wording,
+      shownParameters: parametersShown,
+    }
     checkShown(root, { description, model, points }, [study])
     const hasDefaults = source.variant === undefined && wantsDefaultCharts(source)
-    const shown = hasDefaults ? { ...description, charts: defaultCharts(description) } : description
-    applyCommonKeys(root, shown, model, [study])
-    return { ...study, description: shown, design, fixed }
+    const charted = hasDefaults ? { ...description, charts: defaultCharts(description) } : description
+    applyCommonKeys(root, charted, model, [study])
+    return { ...study, description: charted, design, fixed }
   })
   readValues(root.at('opening'), content.opening, model)
   if (content.lesson !== undefined) checkLesson(root.at('lesson'), content.lesson, model)
   if (content.imported !== undefined) checkImported(root.at('imported'), content.imported, model)
   if (content.calibrated !== undefined) checkCalibrated(root.at('calibrated'), content.calibrated, model)
   const question = content.question ?? content.description
-  return {
-    ...planned,
-    name,
-    file: source.file,
-    question,
-    design,
-    content: variantContent,
-    source,
-    readText: library.readText,
-  }
+  return { ...planned, name, file: source.file, question, content: variantContent, source, readText }
 }
 
-/** Adds what a gate judges: `measure`, or else what the clients see, and the study's own metrics and those of its claims. */
+/** Adds what a gate judges: `measure`, or else what the clients see, and the metrics that the study derives or claims. */
 function withGated(study: StudyDescription, root: Place, content: StudyContent, model: Model): StudyDescription {
   const named = new Set(Array.from(mentions(root, { ...content, charts: [], run: {} }), ([name]) => name))
   const seen = content.measure === undefined ? model.seenByClients : []
@@ -364,21 +366,23 @@ async function findSystem(
 ): Promise<FoundModel> {
   const { title, system = {}, faults } = content
   const place = root.at('system')
-  const set = Object.keys({ ...content.fix, ...content.vary, ...content.derive })
+  const statedNames = Object.keys({ ...content.fix, ...content.vary, ...content.derive })
   const partsWith = async (only?: readonly string[]): Promise<[Systems, Layout]> => {
     const systems = await systemsFor(place, library, only)
     return [
       systems,
-      withFiles(inputReader(library.readText, content.logs), () => readParts(place, system, systems.kinds, set)),
+      withFiles(inputReader(library.readText, content.logs), () =>
+        readParts(place, system, systems.kinds, statedNames),
+      ),
     ]
   }
-  const named = Object.keys(system).map((part) => String(place.at(part, 'part').value))
+  const kindsInUse = Object.keys(system).map((part) => String(place.at(part, 'part').value))
   const isPlain = ownParts(system).length === 0 && (library.describesCode ?? !Object.values(system).some(isCodeBox))
   // The kinds in use are enough for a sound system. A message may need all: which other part has a preset, say.
-  const [systems, layout] = await (isPlain ? partsWith(named).catch(() => partsWith()) : partsWith())
+  const [systems, layout] = await (isPlain ? partsWith(kindsInUse).catch(() => partsWith()) : partsWith())
   if (faults === undefined) return systems.find({ name, title, ...layout })
-  const read = root.at('faults').readAs(faultsOf(partsOf(layout, systems.kinds)))
-  return systems.find({ name, title, ...layout, faults: String(read) })
+  const systemFaults = root.at('faults').readAs(faultsOf(partsOf(layout, systems.kinds)))
+  return systems.find({ name, title, ...layout, faults: String(systemFaults) })
 }
 
 /**
@@ -395,7 +399,7 @@ export async function systemsFor(place: Place, library: StudyLibrary, only?: rea
     throw kinds.find(({ value }) => value === ownPart)!.error(message)
   })
   if (systems === undefined) throw place.keyError('a system cannot be read here; expected a model')
-  for (const name of Object.keys(system).filter((one) => isCodeBox(system[one]))) {
+  for (const name of Object.keys(system).filter((part) => isCodeBox(system[part]))) {
     const at = place.at(name, 'code')
     const box = { ...readCodeBox(place.at(name)), databases: readDatabases(place, name) }
     await systems.addCode(box).catch((problem: unknown) => {
@@ -420,13 +424,13 @@ function systemName(study: string): string {
   return `system/${word || 'study'}`
 }
 
-async function findModel(place: Place, given: string, library: StudyLibrary): Promise<FoundModel> {
-  const found = await library.findModel(given).catch(({ message, isModelMissing }: Error & Partial<StudyError>) => {
+async function findModel(place: Place, name: string, library: StudyLibrary): Promise<FoundModel> {
+  const found = await library.findModel(name).catch(({ message, isModelMissing }: Error & Partial<StudyError>) => {
     throw Object.assign(place.error(message), isModelMissing && { isModelMissing })
   })
   if (found !== undefined) return found
   const names = await library.modelNames()
-  const message = `there is no model "${given}".${didYouMean(given, names)} Models: ${namesLike(given, names)}`
+  const message = `there is no model "${name}".${didYouMean(name, names)} Models: ${namesLike(name, names)}`
   throw Object.assign(place.error(message), { isModelMissing: true })
 }
 
@@ -442,13 +446,13 @@ function readMeasure(root: Place, content: StudyContent, model: Model): string[]
   })
   const controls = [content.run?.control ?? []].flat().filter((name) => names.includes(name))
   const keyed = namesByClass(content, model)
-  const ofClasses =
-    keyed.length === 0 ? [] : [...keyed, ...further].flatMap((name) => byClass(model, name).map(([, own]) => own))
+  const classMetrics =
+    keyed.length === 0 ? [] : [...keyed, ...further].flatMap((name) => byClass(model, name).map(([, metric]) => metric))
   return inModelOrder(model.metrics, [
     ...withRatioParts(model, measure ?? usualMetrics(model.metrics)),
     ...controls,
     ...further,
-    ...ofClasses,
+    ...classMetrics,
     ...(content.charts?.some(({ kind }) => kind === 'map') && names.includes(mapMetric) ? [mapMetric] : []),
   ])
 }
@@ -470,9 +474,9 @@ function checkLesson(place: Place, { set, picture, objective }: Lesson, model: M
 }
 
 function checkPicture(place: Place, picture: NonNullable<Lesson['picture']>, model: Model): void {
-  const given = Object.keys(picture).sort().join(' and ')
-  if (!['overTime', 'bars', 'copies and show'].includes(given))
-    throw place.error(`${place.name} has ${given || 'no key'}; expected overTime, bars, or copies and show`)
+  const keys = Object.keys(picture).sort().join(' and ')
+  if (!['overTime', 'bars', 'copies and show'].includes(keys))
+    throw place.error(`${place.name} has ${keys || 'no key'}; expected overTime, bars, or copies and show`)
   for (const key of ['overTime', 'bars'] as const)
     for (const [i, name] of (picture[key] ?? []).entries()) {
       if (metricNamed(model.metrics, name) !== undefined) continue

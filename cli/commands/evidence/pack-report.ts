@@ -49,7 +49,7 @@ import {
 import { buildMissingExplorer } from '../../build-explorer.ts'
 import { outputFile } from '../../options/options.ts'
 import { runSweep } from '../study/run-sweep.ts'
-import { studyFileOf } from '../study/own-folder.ts'
+import { studyFileOf } from '../../../experiments/study/files/own-folder.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 import { savedStudyIn } from '../../../experiments/study/files/saved-study.ts'
 

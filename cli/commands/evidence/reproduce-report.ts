@@ -11,6 +11,7 @@ import {
   differencesOf,
   NotSimulated,
   type Redrawn,
+  recordsCode,
   redrawPaper,
   reproduce,
   type Reproduction,
@@ -133,11 +134,7 @@ function studyTable({ done, paper }: Outcomes): string {
     one.rows ? `${one.equal} equal` : 'no runs.csv',
     `${one.summary.equal} equal${one.summary.different.length > 0 ? `, ${one.summary.different.length} not` : ''}`,
     `${equalCharts(one)} of ${one.charts.length} equal`,
-    (one.manifest.code.hash ?? one.manifest.study.variants) === undefined
-      ? 'not recorded'
-      : one.sameCode
-        ? 'same'
-        : 'different',
+    !recordsCode(one.manifest) ? 'not recorded' : one.sameCode ? 'same' : 'different',
     one.reproduced ? 'REPRODUCED' : 'DIFFERS',
   ])
   if (paper !== undefined)

@@ -10,7 +10,6 @@ import type { Model, Parameter, PlainValue } from '../../../models/framework/mod
 import { idleSettings } from '../../../models/framework/model/idle.ts'
 import { resolveParameters } from '../../../models/framework/model/resolve.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
-import { mainMetricsOf } from '../../../experiments/study/main-metrics.ts'
 import type { SkeletonFile } from './skeleton.ts'
 import type { ParameterValues } from '../../../models/framework/parameters/parameter.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
@@ -58,8 +57,11 @@ async function studyOfModel(given: string, folder: string): Promise<string> {
   const vary = firstFactors[model.name] ?? firstFactor(model)
   const opened = openModel(given)
   const content = { model: given, title: model.title, vary }
-  const { description } = await resolveStudy({ ...opened, source: changedSource(opened.source, { content }) })
-  const charts = chartsOf(description, mainMetricsOf(description).slice(0, chartCount))
+  const { description, mainMetrics } = await resolveStudy({
+    ...opened,
+    source: changedSource(opened.source, { content }),
+  })
+  const charts = chartsOf(description, mainMetrics.slice(0, chartCount))
   const factors = Object.entries(vary).map(([factor, levels]) => `\n  ${factor}: ${inOneLine(levels)}`)
   return `${stringify({ model: pathFrom(folder, given), title: model.title })}
 # Parameters that differ from their defaults in all runs. "meanwhile describe" lists them with their units.

@@ -26,7 +26,7 @@ import {
   runStudyIn,
 } from '../../../experiments/checks/revision/checkout.ts'
 import { copyRevision, pathInRepository, repositoryOf } from '../../../experiments/checks/revision/user-project.ts'
-import { otherResults } from '../../../experiments/run/store/journal.ts'
+import { identityOf, otherResults } from '../../../experiments/run/store/journal.ts'
 import { savedTables } from '../../../experiments/run/store/tables-of-study.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { loadWholeStudy } from '../../../experiments/study/files/load-study.ts'
@@ -150,7 +150,7 @@ async function runUserRevision({ side, root, file, overrides, scratch, results, 
   if (!existsSync(sideFile))
     throw new Error(`${side} has no ${path}. Commit the study, or name a revision that has it.`)
   const read = new Set<string>()
-  const { name, description } = await loadWholeStudy(sideFile, overrides, read).catch((cause: Error) => {
+  const { description } = await loadWholeStudy(sideFile, overrides, read).catch((cause: Error) => {
     if (!isCommit) throw cause
     const message = cause.message.replaceAll(join(scratch, '/'), '')
     throw new Error(`The study cannot be read at ${side}, which has only committed files:\n${message}`, { cause })
@@ -166,12 +166,7 @@ async function runUserRevision({ side, root, file, overrides, scratch, results, 
       warn(`${side} has another ${otherLocks[0]}, but runs with the packages that are installed now.`)
   }
   // The folder may hold the runs of other settings or of another model.
-  const isOther =
-    otherResults(results, {
-      study: name,
-      model: description.variants ? 'variants' : description.model,
-      set: description.set,
-    }) !== undefined
+  const isOther = otherResults(results, identityOf(description)) !== undefined
   note(`Running ${path} ${isCommit ? `at ${side}` : 'in the working tree'} ...`)
   // The study was loaded above, so its code has the consent that it needs.
   const options = [...settingWords(overrides), '--trust', ...(isOther ? ['--fresh'] : [])]

@@ -36,7 +36,10 @@ export async function resultsFolder(given: string): Promise<string> {
   const { bundledStudies, findStudy } = await import('../../../experiments/study/files/bundled.ts')
   if (!/\.(ya?ml|[cm]?[jt]s)$/.test(given) && bundledStudies().every(({ name }) => name !== given)) return given
   const study = findStudy(given)
-  const folder = (await import('../study/own-folder.ts')).ownFolder(study, 'Give the folder of its results instead.')
+  const folder = (await import('../../../experiments/study/files/own-folder.ts')).ownFolder(
+    study,
+    'Give the folder of its results instead.',
+  )
   if (!existsSync(folder)) await refuseUnswept(study, folder, commandLine(['meanwhile', 'sweep', given]))
   await refuseIfEdited(given, folder)
   return folder
@@ -114,7 +117,7 @@ export async function studyBehind(
   if (given !== folder) return given
   // The results of a pack can be read without consent to the code of its study.
   if (packOf(folder) !== undefined) return undefined
-  const file = (await import('../study/own-folder.ts')).studyFileOf(folder, manifest)
+  const file = (await import('../../../experiments/study/files/own-folder.ts')).studyFileOf(folder, manifest)
   if (file === undefined || !existsSync(file)) return undefined
   const { findStudy } = await import('../../../experiments/study/files/bundled.ts')
   return findStudy(file).name === manifest.study.name ? file : undefined
@@ -122,7 +125,7 @@ export async function studyBehind(
 
 /** @throws if an option names the study file of some results as an output */
 export async function refuseStudyAsOutput({ folder, manifest }: Results): Promise<void> {
-  const file = (await import('../study/own-folder.ts')).studyFileOf(folder, manifest)
+  const file = (await import('../../../experiments/study/files/own-folder.ts')).studyFileOf(folder, manifest)
   if (file !== undefined) refuseNamedOutput(file)
 }
 

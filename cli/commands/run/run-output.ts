@@ -1,4 +1,3 @@
-import { runsText } from '../../../analysis/csv/runs-text.ts'
 import { isUnobserved, unobservedText, withoutFlags } from '../../../analysis/flags.ts'
 import { withWrongAnswers } from '../../../analysis/wrong-answers.ts'
 import { displayUnit, formatLevel, formatValue, unitIn } from '../../../analysis/format.ts'
@@ -31,7 +30,8 @@ import type { NamedSetting } from '../../../experiments/study/files/named-model.
 import { declaredName, withLevels } from '../../../analysis/levels.ts'
 import { isBundled } from '../../../models/framework/catalogue/registry.ts'
 import { windowWords } from '../../terminal/window.ts'
-import { isIdle, isRedundant, mainMetrics } from './shown-metrics.ts'
+import { isIdle, isRedundant } from './shown-metrics.ts'
+import { mainMetricsOfRun } from '../../../experiments/study/main-metrics.ts'
 import { withCensoredBound } from '../../../analysis/unended.ts'
 import { fixedPercent, percent } from '../../../models/framework/values/numbers.ts'
 import { type State, stateOf } from '../../../analysis/state.ts'
@@ -76,11 +76,6 @@ export function asJson(study: SingleRunStudy, findings: Findings): string {
   })
 }
 
-/** One row per replication, as in runs.csv. */
-export function asCsv({ description, runs }: Findings): string {
-  return runsText(description, runs)
-}
-
 /** The methods that the user chooses, and that make intervals narrower than the replications suggest. */
 const reducingMethods: readonly SummaryMethod[] = ['antithetic-t', 'controlled-t']
 
@@ -98,7 +93,7 @@ export function asTable(study: SingleRunStudy, findings: Findings, replay?: numb
   const all = withWrongAnswers(findings.description, findings.summary).filter(
     ({ method, metric }) => method !== 'theory' && (brief?.further.includes(metric) ?? true),
   )
-  const main = mainMetrics(study)
+  const main = mainMetricsOfRun(study)
   const formulas = formulasAt(study, study.values)
   const isNamed = (metric: string): boolean => (study.measure ?? study.listed)?.includes(declaredName(metric)) === true
   // As a rule these belong to a mechanism that is off. A share that might not be 0 has a bound among its flags.

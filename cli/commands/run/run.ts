@@ -343,8 +343,10 @@ async function show(asked: SingleRunStudy, findings: Findings, { json, csv, repl
   const [{ warmUp, horizon } = findings.description] = Object.values(findings.description.windows ?? {})
   const study = { ...asked, description: { ...findings.description, warmUp, horizon, replications } }
   if (json === true) print(output.asJson(study, findings))
-  else if (csv === true) printCsv(output.asCsv(findings))
-  else {
+  else if (csv === true) {
+    const { runsText } = await import('../../../analysis/csv/runs-text.ts')
+    printCsv(runsText(findings.description, findings.runs))
+  } else {
     print(output.asTable(study, findings, replay))
     const followed = findings.runs.find((run): run is FollowedRun => 'timeSpent' in run)
     if (followed === undefined) return

@@ -1,15 +1,8 @@
-/** Which metrics the table of `run` shows first, and which it leaves out unless they are asked for. */
+/** Which metrics the table of `run` leaves out unless they are asked for. */
 import { hasFlag, isCutOff } from '../../../analysis/flags.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { SingleRunStudy } from '../../../experiments/study/run-settings/single-run.ts'
 import { declaredName } from '../../../analysis/levels.ts'
-
-/** The metrics that matter most, in order: those that the study measures, then those that the clients see. */
-export function mainMetrics({ model, measure, listed = [] }: SingleRunStudy): string[] {
-  const goodputs = Object.keys(model.metrics).filter((name) => model.metrics[name]!.withinSlo)
-  const seen = model.mainMetrics ?? model.seenByClients ?? []
-  return measure === undefined ? [...listed, ...seen, ...goodputs] : []
-}
 
 /** Metrics of a model or part that equal another one, unless the setting has what tells them apart. */
 const refinements: ReadonlyMap<string, string> = new Map([

@@ -3,7 +3,6 @@ import { Option } from 'commander'
 import { hasFlag } from '../../../analysis/flags.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { Judgement } from '../../../experiments/run/precision/until-best.ts'
-import { assignments } from '../../options/assignments.ts'
 import type { Command } from '../../options/command.ts'
 import { addExecutorOptions, type ExecutorChoice } from '../../options/executor-options.ts'
 import { fraction, overridesOf, runCount } from '../../options/options.ts'
@@ -124,19 +123,15 @@ async function choose(name: string, options: BestOptions): Promise<void> {
 async function best(name: string, options: BestOptions & { metric: string; within: string }): Promise<void> {
   const { smallest = false, largest = false, metric, within, confidence, atMost } = options
   if (smallest && largest) throw new Error('--smallest and --largest: give one of them.')
-  const { loadWholeStudy } = await import('../../../experiments/study/files/load-study.ts')
-  const { bestSearch } = await import('../../../experiments/run/precision/best-question.ts')
-  const { firstOfBest, standingRows, untilBest, untilBestVariant } =
-    await import('../../../experiments/run/precision/until-best.ts')
+  const { studyToSweep } = await import('../../../experiments/study/files/study-to-sweep.ts')
+  const { bestSearch, searchingBest } = await import('../../../experiments/run/precision/best-question.ts')
+  const { firstOfBest, standingRows } = await import('../../../experiments/run/precision/until-best.ts')
   const { runSweep } = await import('./run-sweep.ts')
   const { reportSweep, reportPrevious, reportFailures } = await import('./sweep-report.ts')
   const { withStoredIds } = await import('../../../experiments/run/store/stored-ids.ts')
   const { measuringPercentiles } = await import('../../../experiments/study/planned.ts')
-  const { mapVariants, plainStudyOf } = await import('../../../experiments/study/resolved.ts')
-  const { refuseMistakesOfStudy } = await import('../../../experiments/study/factors/stated-values.ts')
-  const named = await loadWholeStudy(name, overridesOf(options))
-  refuseMistakesOfStudy(named, Object.keys(assignments(options.set)))
-  const out = options.out ?? (await import('./own-folder.ts')).ownFolder(named)
+  const { mapVariants } = await import('../../../experiments/study/resolved.ts')
+  const { out, ...named } = await studyToSweep(name, { set: overridesOf(options), out: options.out })
   const study = mapVariants(named, (one) => {
     const folder = options.fresh === true ? undefined : join(out, one.folder)
     const stored = withStoredIds(measuringPercentiles(one.study, [metric]), folder, options.reuse)
@@ -153,12 +148,7 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   const extreme = smallest ? 'smallest' : largest ? 'largest' : undefined
   const search = { ...bestSearch(study, { metric, within, extreme, confidence, atMost }), metrics: description.metrics }
   let found: Judgement | undefined
-  const judged = (judgement: Judgement): void => void (found = judgement)
-  const { allocateIn, again } = untilBestVariant(search, judged)
-  const searched = mapVariants(study, (one) => ({
-    ...one.study,
-    allocate: plainStudyOf(study) ? untilBest(search, judged) : allocateIn(one),
-  }))
+  const { searched, again } = searchingBest(study, search, (judgement) => (found = judgement))
   const result = await runSweep(searched, out, { ...options, again })
   if (!result.complete || found === undefined) return reportSweep(result, searched)
   const { writeBest } = await import('../../../experiments/run/precision/files/best-table.ts')

@@ -20,9 +20,9 @@ import { withPossibleRows } from '../../../analysis/possible.ts'
 import type { PlainValue } from '../../../analysis/record.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { answerText } from '../../../experiments/study/design/formula-words.ts'
-import { formulasAt } from '../../../experiments/study/design/formulas.ts'
+import { answeredVariants, formulasAt } from '../../../experiments/study/design/formulas.ts'
 import { pointsOf } from '../../../experiments/study/design/plan.ts'
-import { plainStudyOf, type ResolvedStudy } from '../../../experiments/study/resolved.ts'
+import type { ResolvedStudy } from '../../../experiments/study/resolved.ts'
 import { byLevel, type Dimension, fits, type Layout, mostLines, pivot } from '../../terminal/pivot.ts'
 import { levelCell, right, wrapped } from '../../terminal/table.ts'
 import {
@@ -321,7 +321,7 @@ const ofDesignPoints: Layout<Cell>['after'] = [
 
 /** The column with the answers by formula of a system. */
 function formulasOf(resolved: ResolvedStudy): Layout<Cell>['beside'] {
-  const study = plainStudyOf(resolved)
+  const [study] = answeredVariants(resolved)
   if (study === undefined || study.points.length >= mostLines) return undefined
   const solved = new Map(pointsOf(study).map(({ id, parameters }) => [id, formulasAt(study, parameters)]))
   const isKnown = (metric: string): boolean => [...solved.values()].some((one) => one?.values[metric] !== undefined)

@@ -38,11 +38,10 @@ export function addLint(program: Command): void {
 
 async function lintStudies(names: string[], { results, json, rules }: LintOptions): Promise<void> {
   const { lintRules, lintStudy, openFindings } = await import('../../../experiments/checks/lint/lint.ts')
-  const { loadWholeStudy } = await import('../../../experiments/study/files/load-study.ts')
+  const { studyToRun } = await import('../../../experiments/study/files/study-to-sweep.ts')
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
-  const { refuseMistakesOfStudy } = await import('../../../experiments/study/factors/stated-values.ts')
   const { measuredOfSweep } = await import('../../../experiments/run/sweep/measured-of-sweep.ts')
-  const { plainStudyOf } = await import('../../../experiments/study/resolved.ts')
+  const { answeredVariants } = await import('../../../experiments/study/design/formulas.ts')
   const { findingLines, countFindings } = await import('../../terminal/findings.ts')
   const { answerLines, answersOf } = await import('../../terminal/formulas.ts')
   if (rules === true) {
@@ -58,19 +57,18 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
   for (const name of names.length > 0 ? names : bundledStudies().map((study) => study.name)) {
     try {
       const read = new FilesImported()
-      const study = await loadWholeStudy(name, {}, read)
-      refuseMistakesOfStudy(study)
+      const study = await studyToRun(name, {}, read)
       const folder = results ?? folderOfResults(study)
       for (const finding of lintStudy(study, folder)) all.push(finding)
       const ofTypes = await typeFindings(name, read)
       if (typeof ofTypes === 'string') warn(ofTypes)
       else for (const finding of ofTypes) all.push(finding)
-      const plain = plainStudyOf(study)
-      if (plain === undefined) continue
-      await measuredOfSweep(plain, folder)
-      const found = names.length > 0 && json !== true ? answersOf(plain) : []
-      const heading = names.length > 1 ? `${name}:\n` : ''
-      if (found.length > 0) answers.push(`${heading}${answerLines(plain, found).join('\n')}\n`)
+      for (const variant of study.variants) await measuredOfSweep(variant.study, folder)
+      for (const variant of names.length > 0 && json !== true ? answeredVariants(study) : []) {
+        const found = answersOf(variant)
+        const heading = names.length > 1 ? `${name}:\n` : ''
+        if (found.length > 0) answers.push(`${heading}${answerLines(variant, found).join('\n')}\n`)
+      }
     } catch (error) {
       // One broken study must not hide what is wrong with the others.
       reportError(error)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { buildManifest, writeManifest } from '../../../analysis/manifest.ts'
 import { sampleStudy } from '../../../analysis/testing/sample-study.ts'
-import { ownFolder } from './own-folder.ts'
+import { ownFolder } from '../../../experiments/study/files/own-folder.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-own-'))
 const before = process.cwd()

@@ -1,68 +1,56 @@
 import type { Executor } from '../../../experiments/run/executor/executor.ts'
-import { sweep, type SweepOptions, type SweepResult } from '../../../experiments/run/sweep/sweep.ts'
 import type { AllocatedStudy } from '../../../experiments/run/precision/sampler.ts'
+import { type StudyResult, sweepVariants, type VariantOptions } from '../../../experiments/run/sweep/sweep-variants.ts'
+import { sweep, type SweepOptions } from '../../../experiments/run/sweep/sweep.ts'
+import type { ResolvedStudy } from '../../../experiments/study/resolved.ts'
+import { ofVariant } from '../../../experiments/study/variants/overlay.ts'
 import { type ExecutorChoice, makeExecutor, withIncluded } from '../../options/executor-options.ts'
 import { attended } from '../../terminal/attended.ts'
-import { interruptible } from '../../terminal/interrupt.ts'
+import { interruption } from '../../terminal/interrupt.ts'
 import { givenCommand } from '../../terminal/shell.ts'
 import { note } from '../../terminal/terminal.ts'
-import { plainStudyOf, type ResolvedStudy } from '../../../experiments/study/resolved.ts'
-import { ofVariant } from '../../../experiments/study/variants/overlay.ts'
-import type { VariantOptions } from '../../../experiments/run/sweep/sweep-variants.ts'
 
 type RunSweepOptions = ExecutorChoice &
   Partial<Pick<VariantOptions, 'again' | 'command' | 'automatic'>> &
-  Pick<SweepOptions, 'leastDetail' | 'paper'>
+  Pick<SweepOptions, 'paper'>
 
 /**
  * Sweeps a study, with progress on standard error; ^C saves what is finished.
- * @param given in place of the executor that the options choose
+ * @param callerExecutor in place of the executor that the options choose
  */
 export async function runSweep(
   study: ResolvedStudy<AllocatedStudy>,
   out: string,
-  asked: RunSweepOptions,
-  given?: Executor,
-): Promise<SweepResult> {
-  const options = { ...(await withIncluded(asked, [study])), command: asked.command ?? givenCommand() }
-  const plain = plainStudyOf(study)
-  if (plain !== undefined) return await runVariant(plain, out, options, given)
-  const { sweepVariants } = await import('../../../experiments/run/sweep/sweep-variants.ts')
+  choice: RunSweepOptions,
+  callerExecutor?: Executor,
+): Promise<StudyResult> {
+  const options = await withIncluded(choice, [study])
+  const { shard, sameCode, automatic, paper, command = givenCommand() } = options
   // A thread needs about a second to load and optimise a model, so the variants share their threads.
   const hasLimits = study.variants.some((variant) => variant.study.description.limits !== undefined)
-  const canShare = given === undefined && (options.executor ?? 'threads') === 'threads' && !hasLimits
+  const canShare = callerExecutor === undefined && (options.executor ?? 'threads') === 'threads' && !hasLimits
   const threads = canShare ? await makeExecutor(options, out) : undefined
-  const executor = threads === undefined ? given : { ...threads, close: async (): Promise<void> => {} }
+  const sharedExecutor = threads === undefined ? callerExecutor : { ...threads, close: async (): Promise<void> => {} }
+  const { signal, forget } = interruption()
   const begun = new Set<string>()
-  const sweepOne: VariantOptions['sweepOne'] = (variant, where) => {
-    const fresh = options.fresh === true && !begun.has(variant.name)
-    begun.add(variant.name)
-    return runVariant(variant.study, where.out, { ...options, ...where, fresh }, executor)
-  }
-  try {
-    return await interruptible((signal) => sweepVariants(study, { ...options, out, sweepOne, signal }))
-  } finally {
-    await threads?.close?.()
-  }
-}
 
-async function runVariant(
-  study: AllocatedStudy,
-  out: string,
-  options: RunSweepOptions & Pick<SweepOptions, 'command'>,
-  given: Executor | undefined,
-): Promise<SweepResult> {
-  const { fresh, shard, reuse, sameCode, automatic, leastDetail, paper, command } = options
-  const chosen = { out, fresh, shard, reuse, sameCode, automatic, leastDetail, paper, command }
-  const notice = (text: string): void => note(ofVariant(study, text))
-  const executor = attended(
-    given ?? (await makeExecutor(options, out, study.description.limits)),
-    study.source.variant ?? study.name,
-    { expectsOverload: study.content.accept?.['overloaded-part'] !== undefined },
-  )
+  const sweepVariant: VariantOptions['sweepVariant'] = async ({ name, study: variant }, place) => {
+    const fresh = options.fresh === true && !begun.has(name)
+    begun.add(name)
+    const executor = attended(
+      sharedExecutor ?? (await makeExecutor({ ...options, fresh }, place.out, variant.description.limits)),
+      variant.source.variant ?? variant.name,
+      { expectsOverload: variant.content.accept?.['overloaded-part'] !== undefined },
+    )
+    const notice = (text: string): void => note(ofVariant(variant, text))
+    const sweepOptions = { ...place, fresh, shard, sameCode, automatic, paper, command, notice, executor, signal }
+    return await sweep(variant, sweepOptions).finally(() => executor.close?.())
+  }
+
   try {
-    return await interruptible((signal) => sweep(study, { ...chosen, notice, executor, signal }))
+    return await sweepVariants(study, { ...options, out, command, sweepVariant, signal })
   } finally {
-    await executor.close?.()
+    forget()
+    await threads?.close?.()
   }
 }

@@ -8,6 +8,7 @@ import { list } from '../../../analysis/words.ts'
 import type { Factor, StudyDescription } from '../../../analysis/record.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { spread } from '../../../experiments/study/design/formulas.ts'
+import { variantAt } from '../../../analysis/variants.ts'
 import type { ResolvedStudy } from '../../../experiments/study/resolved.ts'
 import { isOfPolicy } from '../../../models/framework/model/policy/policy.ts'
 import { mainModels } from '../../../experiments/study/main-metrics.ts'
@@ -112,7 +113,8 @@ export function* partsOf(study: StudyDescription, all: readonly Cell[], main: st
 /** Whether a design has at least a quarter of all combinations of its levels, in each variant. */
 function formsGrid(study: StudyDescription, cells: readonly Cell[], dimensions: readonly Dimension[]): boolean {
   const ofFactors = dimensions.filter(([name]) => study.factors.some((factor) => factor.name === name))
-  return byLevel(cells, study.variants ? ['variant'] : []).every((some) => {
+  const byVariant = Map.groupBy(cells, ({ row }) => variantAt(study, row.factors))
+  return byVariant.values().every((some) => {
     const size = ofFactors.reduce((product, dimension) => product * byLevel(some, dimension).length, 1)
     return size <= 4 * byLevel(some, ...ofFactors).length
   })

@@ -8,15 +8,13 @@ import { checkPaperFolder } from '../../../analysis/paper/paper-folder.ts'
 import { drawPaper, writeTexts } from '../../../analysis/paper/paper.ts'
 import { buildId } from '../../../experiments/inputs/build-id.ts'
 import { checkRoom } from '../../../experiments/run/sweep/check-room.ts'
-import { refuseMistakesOfStudy } from '../../../experiments/study/factors/stated-values.ts'
-import { loadWholeStudy } from '../../../experiments/study/files/load-study.ts'
+import { studyToSweep } from '../../../experiments/study/files/study-to-sweep.ts'
 import { checkPanels, readPaperFile } from '../../../experiments/study/files/paper-file.ts'
 import { packageVersion } from '../../../models/framework/package-root.ts'
 import { withHiddenVariables } from '../../../experiments/inputs/hidden-values.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { exitCodes, print, stop, warn } from '../../terminal/terminal.ts'
 import { type ExecutorChoice, withIncluded } from '../../options/executor-options.ts'
-import { ownFolder } from './own-folder.ts'
 
 /** The options that a paper sets for the sweep of one of its studies. */
 interface OptionsOfStudy extends Pick<ExecutorChoice, 'included'> {
@@ -42,15 +40,10 @@ export async function sweepPaper(
   const listed = []
   const loaded = []
   for (const one of file.studies) {
-    const study = await loadWholeStudy(one.given, set)
-    refuseMistakesOfStudy(
-      study,
-      Object.keys(set).filter((key) => !key.startsWith('--')),
-    )
-    const own = out === undefined ? ownFolder(study) : join(out, studiesFolder, one.name)
-    checkRoom(study, own)
+    const study = await studyToSweep(one.given, { set, out: out && join(out, studiesFolder, one.name) })
+    checkRoom(study, study.out)
     loaded.push(study)
-    listed.push({ ...one, folder: own, description: study.description })
+    listed.push({ ...one, folder: study.out, description: study.description })
   }
   checkPanels(
     file,

@@ -21,74 +21,76 @@ import { ofVariant } from '../../../experiments/study/variants/overlay.ts'
 import { valueForm } from '../../../models/framework/parameters/data/input-texts.ts'
 import { mayHaveNodes } from '../../../models/framework/network/stated.ts'
 import { chartedMetrics, hasLevels } from '../../../analysis/chart/by-key.ts'
-import type { StudyDescription } from '../../../analysis/record.ts'
+import type { RunRecord } from '../../../analysis/record.ts'
 import { completedChart } from '../../../experiments/study/charts/automatic.ts'
 import { savedStudyIn } from '../../../experiments/study/files/saved-study.ts'
 import { largest, smallest } from '../../../models/framework/values/extremes.ts'
 import { windowWords } from '../../terminal/window.ts'
-import { mainMetricsOf } from '../../../experiments/study/main-metrics.ts'
+import type { StudyResult } from '../../../experiments/run/sweep/sweep-variants.ts'
 import { csvText } from '../../../analysis/csv/csv-text.ts'
 
 /** More failed runs than this are counted, not listed. */
 const listedFailures = 5
 
 /** Reports the outcome of a sweep, writes the effects that its design was made for, and sets the exit code. */
-export function reportSweep(result: SweepResult, asked: ResolvedStudy, hasAutomaticCharts = false): void {
-  result.description.doubts?.forEach(warn)
+export function reportSweep(result: StudyResult, study: ResolvedStudy, hasAutomaticCharts = false): void {
+  const { description, out } = result
+  // The ids of the design points in a result may be those of earlier results, so its description counts.
+  const variants = result.variants.map((outcome, i) => {
+    const { name, study: planned } = study.variants[i]!
+    return { name, outcome, variant: { ...planned, description: outcome.description } }
+  })
+  description.doubts?.forEach(warn)
   printResult(result, hasAutomaticCharts)
-  reportReplay(result, asked)
+  const failed = variants.find(({ outcome }) => outcome.failures.length > 0)
+  if (failed !== undefined) reportReplay(failed.name, failed.variant, failed.outcome.failures[0]!)
   if (!result.complete || result.isStopped) return
-  // The ids of its points may be those of earlier results.
-  const study = { ...asked, description: result.description }
-  const { each = [result] } = result
-  const parts = each.map((own, i) => ({ own, one: { ...asked.variants[i]!.study, description: own.description } }))
-  for (const { own, one } of parts) reportEffects(one, own.out)
-  let runs: readonly RunRow[] | undefined
-  const runsOfSweep = (): readonly RunRow[] => (runs ??= readRuns(join(result.out, 'runs.csv'), result.description))
+  for (const { variant, outcome } of variants) reportEffects(variant, outcome.out)
   let advice: string | undefined
-  for (const { own, one } of parts) {
-    const found = lintSummary(one, own.out, own.summary, own.overloaded).map(({ text }) => text)
-    for (const text of [...(own === result ? [] : own.warnings), ...found]) warn(ofVariant(one, text))
-    if (own.hint === undefined) continue
+  for (const { variant, outcome } of variants) {
+    const lintTexts = lintSummary(variant, outcome.out, outcome.summary, outcome.overloaded).map(({ text }) => text)
+    for (const text of [...outcome.warnings, ...lintTexts]) warn(ofVariant(variant, text))
+    if (outcome.hint === undefined) continue
     // The first advice on the run length is the next step, which ends the answer.
-    if (advice === undefined && own.advice !== undefined) advice = ofVariant(one, own.advice)
-    else note(ofVariant(one, own.hint))
+    if (advice === undefined && outcome.advice !== undefined) advice = ofVariant(variant, outcome.advice)
+    else note(ofVariant(variant, outcome.hint))
   }
-  print(`\n${answerOfSweep(study, result.summary, result.out, runsOfSweep, advice)}`)
-  suggestChart(study.description, result.out)
+  let runs: readonly RunRow[] | undefined
+  const readRunsOnce = (): readonly RunRow[] => (runs ??= readRuns(join(out, 'runs.csv'), description))
+  const swept = { ...study, description }
+  print(`\n${answerOfSweep(swept, result.summary, out, readRunsOnce, advice)}`)
+  suggestChart(swept, out)
 }
 
 /** A study without charts ends with the command that draws its first metric. */
-function suggestChart(study: StudyDescription, out: string): void {
-  const y = mainMetricsOf(study).slice(0, 1)
-  if (study.charts.length > 0 || y.length === 0 || study.factors.every(({ levels }) => levels.length < 2)) return
-  const { x, by = [] } = completedChart(study, { y })
+function suggestChart({ description, mainMetrics }: ResolvedStudy, out: string): void {
+  const y = mainMetrics.slice(0, 1)
+  const hasAxis = description.factors.some(({ levels }) => levels.length > 1)
+  if (description.charts.length > 0 || y.length === 0 || !hasAxis) return
+  const { x, by = [] } = completedChart(description, { y })
   const options = ['--x', x, '--y', ...y, ...(by.length > 0 ? ['--by', ...[by].flat()] : [])]
   print(`\nTo draw it: ${commandLine(['meanwhile', 'chart', out, ...options])}`)
 }
 
-/** Says how to repeat the first run of a protocol that has failed. */
-function reportReplay(result: SweepResult, asked: ResolvedStudy): void {
-  const { each = [result] } = result
-  const i = each.findIndex(({ failures }) => failures.length > 0)
-  const { study, name } = asked.variants[i] ?? {}
-  if (study === undefined || !mayHaveNodes(study.model)) return
-  const { failures, description } = each[i]!
-  const levels = description.factors.map(({ name: factor }) => {
-    const value = failures[0]!.parameters[factor]!
-    return [factor, study.model.parameters[factor]!.format(value).replace(valueForm, '$1')] as const
+/** Says how to repeat a failed run of a protocol. */
+function reportReplay(variant: string, { model, description, file }: Study, failure: RunRecord): void {
+  if (!mayHaveNodes(model)) return
+  const levels = description.factors.map(({ name }) => {
+    const level = model.parameters[name]!.format(failure.parameters[name]!)
+    return [name, level.replace(valueForm, '$1')] as const
   })
-  const given = Object.entries(description.set ?? {}).filter(([key]) => !key.startsWith('--'))
-  const set = settingWords({ ...Object.fromEntries([...given, ...levels]), ...(name && { variant: name }) })
-  note(replayText([study.file, ...set], description.seed, failures[0]!))
+  const settings = Object.entries(description.set ?? {}).filter(([key]) => !key.startsWith('--'))
+  const words = settingWords({ ...Object.fromEntries([...settings, ...levels]), ...(variant && { variant }) })
+  note(replayText([file, ...words], description.seed, failure))
 }
 
 /** The results of a scenario depend on its window. */
 function printScenarioWindows({ description, findings }: SweepResult): void {
   const { terminating, windows = {} } = description
   if (!terminating) return
-  const others = Object.values(windows).map(({ horizon }) => horizon)
-  const [least, most] = [smallest, largest].map((of) => formatLevel(of([description.horizon, ...others]), 's'))
+  const horizons = [description, ...Object.values(windows)].map(({ horizon }) => horizon)
+  const least = formatLevel(smallest(horizons), 's')
+  const most = formatLevel(largest(horizons), 's')
   const differ = least === most ? '' : `; by design point, the horizon is ${least} to ${most}`
   print(`Measured ${windowWords(description, findings?.runs ?? [])}${differ}`)
 }
@@ -100,34 +102,32 @@ function printResult(result: SweepResult, hasAutomaticCharts: boolean): void {
   if (result.isStopped) return stop(`The runs and tables are saved in ${out}; run the same command to draw the charts.`)
   const earlier = reused === 0 ? '' : ` (${reused} were there already)`
   const { replications, warmUp, warmUpRule } = description
-  const made = points * replications === total ? ` x ${many(replications, 'replication')} =` : ','
+  const product = points * replications === total ? ` x ${many(replications, 'replication')} =` : ','
   print(
-    `${description.name}: ${many(points, 'design point')}${made} ${many(total, description.real ? 'real run' : 'run')}${earlier}`,
+    `${description.name}: ${many(points, 'design point')}${product} ${many(total, description.real ? 'real run' : 'run')}${earlier}`,
   )
   if (warmUpRule?.rule === 'mser-5')
     print(`Warm-up: ${warmUp} s, found by MSER-5 in ${points * pilotReplications} pilot runs`)
   printScenarioWindows(result)
   const isSystem = description.parts !== undefined
   if (isSystem && description.control !== undefined) print(`Control variates: ${description.control.join(', ')}`)
-  const all = [...gainsOf(result.summary)]
+  const allGains = [...gainsOf(result.summary)]
   // A system has dozens of metrics.
   const drawn = chartedMetrics(description)
-  const main = all.filter(([metric]) => drawn.includes(metric) || metric.endsWith('.meanLatency'))
-  const gains = (isSystem && all.length > 4 && main.length > 0 ? main : all).map(
-    ([metric, gain]) => `${metric} ${gain}`,
-  )
+  const mainGains = allGains.filter(([metric]) => drawn.includes(metric) || metric.endsWith('.meanLatency'))
+  const shownGains = isSystem && allGains.length > 4 && mainGains.length > 0 ? mainGains : allGains
+  const gains = shownGains.map(([metric, gain]) => `${metric} ${gain}`)
   if (gains.length > 0) print(`Variance reduction factor (median of the design points): ${gains.join(', ')}`)
   const formulas = result.hasFormulas === true ? 'formulas.csv,' : ''
   const levels = hasLevels(description) ? 'levels.csv,' : ''
   print(`Results: ${out}/{runs.csv,summary.csv,estimates.csv,${levels}${formulas}manifest.json}`)
   const studyFile = savedStudyIn(out, description.name)
   if (studyFile !== undefined) print(`Study:   ${studyFile}`)
-  for (const { id, kind } of description.charts)
-    print(
-      kind === 'table'
-        ? `Table:   ${out}/charts/${id}.{tex,md,csv,txt}`
-        : `Chart:   ${out}/charts/${id}.{svg,${hasAutomaticCharts ? '' : `pdf,png,${kind === 'map' ? '' : 'vl.json,'}csv,tex,`}txt}`,
-    )
+  for (const { id, kind } of description.charts) {
+    const paperFormats = hasAutomaticCharts ? '' : `pdf,png,${kind === 'map' ? '' : 'vl.json,'}csv,tex,`
+    if (kind === 'table') print(`Table:   ${out}/charts/${id}.{tex,md,csv,txt}`)
+    else print(`Chart:   ${out}/charts/${id}.{svg,${paperFormats}txt}`)
+  }
   if (hasAutomaticCharts && description.charts.length > 0)
     print(`For a paper: ${commandLine(['meanwhile', 'chart', out, '--format', 'pdf'])}`)
   for (const { id } of description.figures ?? []) print(`Figure:  ${out}/charts/${id}.{svg,pdf,png,tex,txt}`)

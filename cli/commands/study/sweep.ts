@@ -6,7 +6,6 @@
  * The sweep itself is in `experiments/run/sweep/`.
  * @module
  */
-import { dirname } from 'node:path'
 import { Option } from 'commander'
 import type { Command } from '../../options/command.ts'
 import { addExecutorOptions, type ExecutorChoice, wallTime } from '../../options/executor-options.ts'
@@ -14,8 +13,6 @@ import { moreNames, overridesOf, type SettingOptions } from '../../options/optio
 import { withTypeCheck } from '../../terminal/type-check.ts'
 import { FilesImported } from '../../../experiments/inputs/user-model/files-imported.ts'
 import { saveStudy } from '../../../experiments/study/files/saved-study.ts'
-import type { VariedStudy } from '../../../experiments/study/files/varied-study.ts'
-import type { ResolvedStudy } from '../../../experiments/study/resolved.ts'
 import { assignments } from '../../options/assignments.ts'
 import { pointingToVary } from '../../options/several-levels.ts'
 import { isPaper } from '../results/open-results.ts'
@@ -97,38 +94,36 @@ export function addSweep(program: Command): void {
     .action(sweep)
 }
 
-async function sweep(name: string, given: SweepCommandOptions): Promise<void> {
-  if (given.watch === true) {
+async function sweep(target: string, options: SweepCommandOptions): Promise<void> {
+  if (options.watch === true) {
     const { repeatOnChange } = await import('./watch.ts')
     const words = process.argv.slice(2).filter((word) => word !== '--watch')
-    return await repeatOnChange(name, words)
+    return await repeatOnChange(target, words)
   }
-  if (!(await isPaper(name))) return void (await sweepStudy(name, given))
-  const { vary, metric, real, budget, allocation } = given
-  const [ofOne] = Object.entries({ vary: vary[0], metric, real, budget, allocation }).find(([, value]) => value) ?? []
-  if (ofOne !== undefined) throw new Error(`--${ofOne} is for one study, and ${name} is a paper.`)
-  const { sweepPaper } = await import('./sweep-paper.ts')
-  await sweepPaper(name, overridesOf(given), given, (study, own) => sweepStudy(study, { ...given, ...own }))
+  if (await isPaper(target)) {
+    const { vary, metric, real, budget, allocation } = options
+    const [refused] =
+      Object.entries({ vary: vary[0], metric, real, budget, allocation }).find(([, value]) => value) ?? []
+    if (refused !== undefined) throw new Error(`--${refused} is for one study, and ${target} is a paper.`)
+    const { sweepPaper } = await import('./sweep-paper.ts')
+    await sweepPaper(target, overridesOf(options), options, (study, place) =>
+      sweepStudy(study, { ...options, ...place }),
+    )
+  } else if (options.real === true) await sweepInRealTime(target, options)
+  else await sweepStudy(target, options)
 }
 
 /** @returns whether the study now has all its results */
-async function sweepStudy(name: string, given: SweepCommandOptions): Promise<boolean> {
+async function sweepStudy(target: string, options: SweepCommandOptions): Promise<boolean> {
+  const { studyToSweep } = await import('../../../experiments/study/files/study-to-sweep.ts')
   const { withSpending } = await import('../../../experiments/run/precision/files/allocation.ts')
   const read = new FilesImported()
-  const asked = await pointingToVary(name, given.set, () => askedStudy(name, given, read))
-  const options = { ...given, ...(asked.reuse && { reuse: [...(given.reuse ?? []), ...asked.reuse] }) }
-  const { refuseMistakesOfStudy } = await import('../../../experiments/study/factors/stated-values.ts')
-  refuseMistakesOfStudy(asked.study, Object.keys({ ...assignments(given.set), ...assignments(given.vary, '--vary') }))
-  const study = withSpending(asked.study, options)
-  if (options.real === true) {
-    const { plainStudyOf } = await import('../../../experiments/study/resolved.ts')
-    const plain = plainStudyOf(study)
-    if (plain === undefined)
-      throw new Error(`--real measures one design, and ${name} has variants. Choose one with --set variant=NAME.`)
-    await (await extensions.code.loadRealSweep()).sweepForReal(plain, options)
-    return false
-  }
-  const out = asked.out ?? options.out ?? (await import('./own-folder.ts')).ownFolder(study)
+  const resolved = await pointingToVary(target, options.set, () => {
+    const changes = { set: overridesOf(options), vary: assignments(options.vary, '--vary'), metrics: options.metric }
+    return studyToSweep(target, { ...options, ...changes }, read)
+  })
+  const { out, toSave, textWithCharts } = resolved
+  const study = withSpending(resolved, options)
   if (options.plan === true) {
     await (await import('./sweep-plan.ts')).printPlans(study, out, options)
     return false
@@ -136,48 +131,29 @@ async function sweepStudy(name: string, given: SweepCommandOptions): Promise<boo
   const { checkRoom } = await import('../../../experiments/run/sweep/check-room.ts')
   // Before the study is saved, so that a refusal leaves nothing behind.
   checkRoom(study, out)
-  const { varied } = asked
-  if (varied !== undefined) saveStudy(out, varied)
+  if (toSave !== undefined) saveStudy(out, toSave)
   const { runSweep } = await import('./run-sweep.ts')
   const { reportSweep } = await import('./sweep-report.ts')
-  const automatic = varied?.withCharts && { hasNamedMetrics: options.metric !== undefined }
+  const reuse = [...(options.reuse ?? []), ...(resolved.reuse ?? [])]
+  const automatic = textWithCharts && { hasNamedMetrics: options.metric !== undefined }
   let isComplete = false
-  await withTypeCheck(name, read, async () => {
-    const result = await runSweep(study, out, { ...options, automatic })
-    if (varied?.withCharts)
-      saveStudy(out, { ...varied, text: varied.withCharts(result.description.charts.map(({ id }) => id)) })
+  await withTypeCheck(target, read, async () => {
+    const result = await runSweep(study, out, { ...options, reuse, automatic })
+    const drawnIds = result.description.charts.map(({ id }) => id)
+    if (toSave && textWithCharts) saveStudy(out, { ...toSave, text: textWithCharts(drawnIds) })
     reportSweep(result, study, automatic !== undefined)
     isComplete = result.complete
   })
   return isComplete
 }
 
-/** The study to sweep. One that the options have made knows its results folder, and is saved there. */
-interface AskedStudy {
-  readonly study: ResolvedStudy
-  readonly out?: string
-  readonly varied?: VariedStudy
-  /** The folders of earlier sweeps that may have some of its runs. */
-  readonly reuse?: readonly string[]
-}
-
-async function askedStudy(given: string, options: SweepCommandOptions, read: Set<string>): Promise<AskedStudy> {
-  // With --real, --replications applies only to the real runs; the simulated ones keep the number in the study.
-  const set = overridesOf(options.real === true ? { ...options, replications: undefined } : options)
-  const { loadWholeStudy } = await import('../../../experiments/study/files/load-study.ts')
-  const { folderToSave, isSavedIn, nameInPlace, siblingsOf } = await import('./own-folder.ts')
-  const ownName = nameInPlace(given, options.out)
-  const isVaried = options.vary.length > 0 || options.metric !== undefined
-  const asWritten = async (): Promise<AskedStudy> => ({ study: await loadWholeStudy(given, set, read) })
-  if (!isVaried && (ownName === undefined || Object.keys(set).length === 0)) return await asWritten()
-  const { variedStudy } = await import('../../../experiments/study/files/varied-study.ts')
-  const vary = assignments(options.vary, '--vary')
-  const made = await variedStudy(given, { vary, set, metrics: options.metric }, read)
-  // With the options that made it, or with more levels or replications, a saved study goes on in its own folder.
-  const goesOn = ownName !== undefined && isSavedIn(dirname(given), made, 'extent')
-  if (!goesOn && !isVaried) return await asWritten()
-  const varied = goesOn ? { ...made, name: ownName } : made
-  const out = goesOn ? dirname(given) : folderToSave(varied, options)
-  const reuse = options.fresh === true ? [] : siblingsOf(varied, out)
-  return { study: await made.resolveIn(out, varied.name), out, reuse, varied }
+async function sweepInRealTime(target: string, options: SweepCommandOptions): Promise<void> {
+  const { studyToRun } = await import('../../../experiments/study/files/study-to-sweep.ts')
+  const { onlyDesignOf } = await import('../../../experiments/study/resolved.ts')
+  // --replications applies only to the real runs; the simulated runs keep the number in the study.
+  const set = overridesOf({ ...options, replications: undefined })
+  const study = await pointingToVary(target, options.set, () => studyToRun(target, set))
+  const refusal = `--real measures one design, and ${target} has variants. Choose one with --set variant=NAME.`
+  const design = onlyDesignOf(study, refusal)
+  await (await extensions.code.loadRealSweep()).sweepForReal(design, options)
 }

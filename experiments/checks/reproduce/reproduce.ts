@@ -107,6 +107,9 @@ export async function reproduce(results: string, options: ReproduceOptions): Pro
   return { results, manifest, ...again, charts, reproduced }
 }
 
+/** Whether some results say which code has made their runs. Named variants say it in their subfolders. */
+export const recordsCode = ({ code, study }: Manifest): boolean => (code.hash ?? study.variants) !== undefined
+
 /** The manifests with runs, by their folders in the results: those of the variants, or the only one. */
 export function manifestsOf(results: string, manifest = readManifest(results)): (readonly [string, Manifest])[] {
   return (

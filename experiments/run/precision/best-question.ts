@@ -4,9 +4,10 @@ import { parseQuantity } from '../../../models/framework/values/quantity.ts'
 import { didYouMean } from '../../../models/framework/values/suggest.ts'
 import { pointsOf } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
-import { type BestSearch, firstOfBest } from './until-best.ts'
+import { type BestSearch, firstOfBest, type Judgement, untilBest, untilBestVariant } from './until-best.ts'
+import type { AllocatedStudy } from './sampler.ts'
 import { directionOf } from '../../../analysis/metric-kind.ts'
-import type { ResolvedStudy } from '../../study/resolved.ts'
+import { mapVariants, plainStudyOf, type ResolvedStudy } from '../../study/resolved.ts'
 import { joinedPoint, metricsAt, namesOf } from '../../../analysis/variants.ts'
 import { needsOneValue } from '../../../models/framework/metrics/levels.ts'
 
@@ -86,4 +87,19 @@ function readZone(given: string, unit: string): PrecisionTarget {
   }
   if (value > 0 && value < (isShare ? 1 : Infinity)) return isShare ? { relative: value } : { absolute: value }
   throw new Error(`--within ${given}: expected a tolerance above 0, such as 5% of the best mean, or ${example}.`)
+}
+
+/**
+ * A study whose replications a search allocates. Named variants have a journal each, and so are swept in stages.
+ * @param judged called with the standings after each stage
+ */
+export function searchingBest(
+  study: ResolvedStudy,
+  search: BestSearch,
+  judged: (judgement: Judgement) => void,
+): { searched: ResolvedStudy<AllocatedStudy>; again: ReturnType<typeof untilBestVariant>['again'] } {
+  const { allocateIn, again } = untilBestVariant(search, judged)
+  const allocate = plainStudyOf(study) && untilBest(search, judged)
+  const searched = mapVariants(study, (variant) => ({ ...variant.study, allocate: allocate ?? allocateIn(variant) }))
+  return { searched, again }
 }

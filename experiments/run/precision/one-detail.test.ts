@@ -112,7 +112,7 @@ describe('variants', () => {
     const common = { out: join(root, folder), executor: serialExecutor(), command: 'test', ...more }
     return sweepVariants(await loadWholeStudy(file), {
       ...common,
-      sweepOne: (variant, where) => sweep(variant.study, { ...common, ...where }),
+      sweepVariant: (variant, where) => sweep(variant.study, { ...common, ...where }),
     })
   }
 

@@ -7,13 +7,12 @@ import { hasFlag } from '../../../analysis/flags.ts'
 import { chartedMetrics } from '../../../analysis/chart/by-key.ts'
 import { declaredName, withLevels } from '../../../analysis/levels.ts'
 import { longerWindowOf } from '../../../analysis/longer-runs.ts'
-import { directionOf } from '../../../analysis/metric-kind.ts'
 import type { RunRecord, RunWindow } from '../../../analysis/record.ts'
 import { gravestState, stateOf } from '../../../analysis/state.ts'
 import { summarise, type SummaryRow } from '../../../analysis/summary.ts'
-import type { Model } from '../../../models/framework/model/definition.ts'
 import type { DesignPoint } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
+import { judgedMetricsOf } from '../../study/main-metrics.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import { notesOnRuns } from './point-notes.ts'
 import type { Effort } from './sampling.ts'
@@ -92,11 +91,6 @@ function judgedRows(
   return summarise(described, runs, theory, notesOnRuns(model, described.metrics, runs, theory)).filter(
     ({ metric }) => judged.has(metric) || judged.has(declaredName(metric)),
   )
-}
-
-/** The metrics of a model that decide whether its runs are long enough, if no study names them. */
-function judgedMetricsOf({ metrics, mainMetrics = [], seenByClients = Object.keys(metrics) }: Model): string[] {
-  return [...mainMetrics, ...seenByClients.filter((name) => directionOf(metrics[name]!) !== undefined)]
 }
 
 /** Whether longer runs would measure the same steady state: they follow no script, and no backlog grows with them. */

@@ -16,7 +16,7 @@ import { deleteResults } from '../../../analysis/atomic-file.ts'
 import { commandLine, settingWords } from '../../../analysis/command-line.ts'
 import { fileError } from '../../../analysis/errors.ts'
 import { describesItself, namesIn } from '../../../analysis/own-files.ts'
-import type { RunRecord } from '../../../analysis/record.ts'
+import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { checkFolder, claimFolder } from '../../../analysis/write-guard.ts'
 import { originName, savedStudyName } from '../../study/files/saved-study.ts'
 import type { RunCode } from './code-hash.ts'
@@ -328,6 +328,11 @@ export function journalFiles(folder: string): string[] {
   const names = namesIn(folder).filter((name) => journalName.test(name) && describesItself(folder, name))
   const order = (name: string): string => (name === Journal.fileName ? '' : name)
   return names.sort((a, b) => (order(a) < order(b) ? -1 : 1)).map((name) => join(folder, name))
+}
+
+/** The identity of the journal at the top of a study's results. That of named variants only locks their folder. */
+export function identityOf({ name, model, variants, set, real }: StudyDescription): JournalIdentity {
+  return { study: name, model: variants === undefined ? model : 'variants', set, real }
 }
 
 /** An error text if a results folder holds another study, or the same with other settings; else undefined. */

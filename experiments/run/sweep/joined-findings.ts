@@ -13,7 +13,8 @@ import {
 } from '../../../analysis/variants.ts'
 import { pointsOf } from '../../study/design/plan.ts'
 import { plainStudyOf, type ResolvedStudy } from '../../study/resolved.ts'
-import { type Findings, theoryRows } from './findings.ts'
+import type { Findings } from './findings.ts'
+import { theoryRows } from './theory-curves.ts'
 import { shownMetrics } from '../../../analysis/chart/by-key.ts'
 
 /** @param found in the order of the variants */

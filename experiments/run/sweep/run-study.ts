@@ -2,12 +2,14 @@
  * Runs a study. This file has the loop: ask the sampler for a round, skip what the store holds, execute the rest, and
  * store each record at once. `findings.ts` then makes the estimates. Neither touches files, so both run in browsers.
  *
+ * `theory-curves.ts` computes the closed forms that charts draw.
  * `sweep.ts` adds the results folder: the journal before, and tables, manifest and charts after. It writes them in plan
  * order, and only when no run is missing. `runs-of-other-code.ts` decides on saved runs that other code has made.
+ * `sweep-variants.ts` sweeps all variants of a study.
  * @module
  */
 import { hasFlag } from '../../../analysis/flags.ts'
-import type { Detail, RunRecord, RunWindow, TheoryValue } from '../../../analysis/record.ts'
+import type { Detail, RunRecord, TheoryValue } from '../../../analysis/record.ts'
 import { stateOf } from '../../../analysis/state.ts'
 import { many } from '../../../analysis/words.ts'
 import { refinementText } from '../../../models/framework/metrics/remark.ts'
@@ -100,8 +102,8 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
     ? { ...study, rules: { ...study.rules, grows: false, addsReplications: false } }
     : study
   const { sampler = samplerOf(sampledStudy) } = options
-  const estimated = sampler instanceof StudySampler ? sampler : undefined
-  const theory = options.theory ?? (estimated && theoryValues(study.model, points, study.description.control))
+  const studySampler = sampler instanceof StudySampler ? sampler : undefined
+  const theory = options.theory ?? (studySampler && theoryValues(study.model, points, study.description.control))
   const seriesSpecs = seriesRule === undefined ? [] : pilotSpecs(planSettings(study), points, seriesRule)
   // A metric with too many levels ends the study at once, and not after all runs.
   const levels = new SeenLevels(study.description.metrics)
@@ -111,18 +113,19 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   }
   const rounds = new Rounds({ ...options, onRun })
   // A search compares single design points, each at the detail that it needs.
-  const uniform = estimated && new AtOneDetail(study, estimated, options.leastDetail)
+  const atOneDetail = studySampler && new AtOneDetail(study, studySampler, options.leastDetail)
   const allRunsDone =
-    (await rounds.all(uniform ?? sampler)) && (await rounds.execute(uniform?.inPlaceOf(seriesSpecs) ?? seriesSpecs))
-  const detail = uniform?.detail
-  for (const [name, one] of Object.entries(detail ?? {})) options.notice?.(refinementText(name, one))
+    (await rounds.all(atOneDetail ?? sampler)) &&
+    (await rounds.execute(atOneDetail?.inPlaceOf(seriesSpecs) ?? seriesSpecs))
+  const detail = atOneDetail?.detail
+  for (const [name, refinement] of Object.entries(detail ?? {})) options.notice?.(refinementText(name, refinement))
   const isComplete = allRunsDone && options.shard === undefined
-  const runCounts = { ...rounds.counts((spec) => uniform?.isReplaced(spec) !== true), ...(detail && { detail }) }
-  if (!isComplete || estimated === undefined || uniform === undefined) return runCounts
-  const outcome = { ...runCounts, allocation: estimated.allocation }
-  const { warmUp } = estimated.choice!
-  const notes = [...estimated.choice!.notes, ...estimated.drifting]
-  const { lengthened } = estimated
+  const runCounts = { ...rounds.counts((spec) => atOneDetail?.isReplaced(spec) !== true), ...(detail && { detail }) }
+  if (!isComplete || studySampler === undefined || atOneDetail === undefined) return runCounts
+  const outcome = { ...runCounts, allocation: studySampler.allocation }
+  const { warmUp } = studySampler.choice!
+  const notes = [...studySampler.choice!.notes, ...studySampler.drifting]
+  const { lengthened } = studySampler
   const windows = { ...study.description.windows, ...Object.fromEntries(lengthened) }
   const description = {
     ...study.description,
@@ -130,37 +133,36 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
     ...(lengthened.size > 0 && { windows }),
     ...(detail && { detail }),
   }
-  if (lengthened.size > 0) options.notice?.(lengthenedText([...lengthened.values()], points.length))
-  const added = [...estimated.replicated.values()]
-  if (added.length > 0 && points.length > 1)
-    options.notice?.(
-      `${many(added.length, 'design point')} needed more runs for a reliable interval, and got up to ${largest(added)} replications.`,
-    )
-  const known = { description, notes, theory: theory!, curves: await options.curves }
-  const findings = withoutConstantCharts(
-    findingsOf(study, rounds.records(uniform.inPlaceOf(estimated.chosen())), known),
-    options.automatic,
-  )
-  if (estimated.drifting.length > 0)
-    options.notice?.(`${estimated.drifting[0]!.metric} kept growing in longer runs too: the model may be overloaded.`)
-  const hasDrift = findings.summary.some(({ flags }) => hasFlag(flags, 'RISING', 'FALLING'))
-  if (keepsLength && study.rules.grows && hasDrift)
-    options.notice?.('Some default runs have not settled. Run meanwhile sweep, without shards, to lengthen them.')
-  else if (keepsLength && study.rules.grows && findings.summary.some((row) => stateOf(row) === 'rough'))
-    options.notice?.(
-      'Some estimates are rough. Run meanwhile sweep, without shards, to give them the runs that they need.',
-    )
+  const precomputed = { description, notes, theory: theory!, curves: await options.curves }
+  const records = rounds.records(atOneDetail.inPlaceOf(studySampler.chosen()))
+  const findings = withoutConstantCharts(findingsOf(study, records, precomputed), options.automatic)
+  for (const text of effortNotices(studySampler, points.length)) options.notice?.(text)
+  const lengthNotice = keepsLength && study.rules.grows ? keptLengthNotice(findings) : undefined
+  if (lengthNotice !== undefined) options.notice?.(lengthNotice)
   if (seriesRule === undefined) return { ...outcome, findings }
-  return {
-    ...outcome,
-    findings: { ...findings, series: seriesRows(findings.description, rounds.records(uniform.inPlaceOf(seriesSpecs))) },
-  }
+  const series = seriesRows(findings.description, rounds.records(atOneDetail.inPlaceOf(seriesSpecs)))
+  return { ...outcome, findings: { ...findings, series } }
 }
 
-function lengthenedText(windows: readonly RunWindow[], points: number): string {
-  const { warmUp, horizon } = windows.reduce((a, b) => (b.horizon > a.horizon ? b : a))
-  const where = points === 1 ? '' : ` at ${windows.length} of ${points} design points`
-  return `The default runs had not settled${where}. They were lengthened ${windows.length > 1 ? 'up ' : ''}to a warm-up of ${warmUp} s and a horizon of ${horizon} s.`
+/** What the sampler has added to the default runs, and where that has not helped. */
+function* effortNotices({ lengthened, replicated, drifting }: StudySampler, points: number): Generator<string> {
+  if (lengthened.size > 0) {
+    const { warmUp, horizon } = [...lengthened.values()].reduce((a, b) => (b.horizon > a.horizon ? b : a))
+    const where = points === 1 ? '' : ` at ${lengthened.size} of ${points} design points`
+    yield `The default runs had not settled${where}. They were lengthened ${lengthened.size > 1 ? 'up ' : ''}to a warm-up of ${warmUp} s and a horizon of ${horizon} s.`
+  }
+  if (replicated.size > 0 && points > 1)
+    yield `${many(replicated.size, 'design point')} needed more runs for a reliable interval, and got up to ${largest([...replicated.values()])} replications.`
+  if (drifting.length > 0) yield `${drifting[0]!.metric} kept growing in longer runs too: the model may be overloaded.`
+}
+
+/** What default runs lack because they were not allowed to grow. */
+function keptLengthNotice({ summary }: Findings): string | undefined {
+  if (summary.some(({ flags }) => hasFlag(flags, 'RISING', 'FALLING')))
+    return 'Some default runs have not settled. Run meanwhile sweep, without shards, to lengthen them.'
+  if (summary.some((row) => stateOf(row) === 'rough'))
+    return 'Some estimates are rough. Run meanwhile sweep, without shards, to give them the runs that they need.'
+  return undefined
 }
 
 export function memoryStore(): RunStore {
@@ -218,12 +220,12 @@ class Rounds {
    */
   async execute(round: readonly RunSpec[], onRun?: StudyOptions['onRun']): Promise<boolean> {
     const { executor, shard, signal, onProgress, look } = this.#options
-    const isOwn = (spec: RunSpec): boolean => isOfShard(spec, shard)
+    const isOfThisShard = (spec: RunSpec): boolean => isOfShard(spec, shard)
     // Not `push(...round)`: a call takes no more than some 100 000 arguments.
     for (const spec of round) this.#specs.push(spec)
-    await look?.(round.filter(isOwn))
+    await look?.(round.filter(isOfThisShard))
     const missing = round.filter(({ id }) => !this.#store.has(id))
-    this.#toExecute = missing.filter(isOwn)
+    this.#toExecute = missing.filter(isOfThisShard)
     for (const { id } of round) if (this.#store.has(id)) this.#reused.add(id)
     this.#done += round.length - missing.length
     const total = this.#specs.length - (missing.length - this.#toExecute.length)

@@ -1,80 +1,78 @@
 /**
- * Sweeps the variants of a study in turn, each into a results folder of its own, and writes the joined tables and the
- * charts above them. The journal up there holds no run: it locks the folder, and says whose results these are.
+ * Sweeps a resolved study. This is the place that knows how results are laid out. A plain study is swept straight into
+ * the results folder. Named variants are swept in turn, each into a subfolder, and the results folder gets the joined
+ * tables and the charts. Its journal then holds no run: it locks the folder, and says whose results these are.
  */
 import { cpSync, existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { deleteFolder } from '../../../analysis/atomic-file.ts'
-import { runsText } from '../../../analysis/csv/runs-text.ts'
-import { summaryText } from '../../../analysis/csv/summary-text.ts'
 import { clashesIn, joinedPoint, joinedRows, variantsFolder } from '../../../analysis/variants.ts'
 import { hashOfSummary } from '../../../analysis/write-guard.ts'
 import { formulaRows } from '../../study/design/formulas.ts'
 import { planSettings, pointsOf, specOf } from '../../study/design/plan.ts'
 import { plainStudyOf, type ResolvedStudy, type StudyVariant } from '../../study/resolved.ts'
-import { writeAllocation } from '../precision/files/allocation.ts'
+import { saveAllocation } from '../precision/files/allocation.ts'
 import { eachAtOneDetail } from '../precision/one-detail.ts'
 import type { AllocatedStudy } from '../precision/sampler.ts'
 import { runCode } from '../store/code-hash.ts'
-import { Journal } from '../store/journal.ts'
-import { keepPreviousTables } from '../store/previous-tables.ts'
+import { identityOf, Journal } from '../store/journal.ts'
 import { checkRoom } from './check-room.ts'
 import { withoutConstantCharts } from './automatic-charts.ts'
 import type { Findings } from './findings.ts'
 import { joinedFindings } from './joined-findings.ts'
-import { saveNetworks } from './save-networks.ts'
-import { mergeParts, type SweepOptions, type SweepResult } from './sweep.ts'
+import { mergeParts, type SweepOptions, type SweepResult, unwritten } from './sweep.ts'
 import { readManifest } from '../../../analysis/manifest.ts'
 import { type WriteOptions, writeResults } from './write-results.ts'
 
 type Variants = readonly StudyVariant<AllocatedStudy>[]
+
+/** What differs between the sweeps of the variants of one study. */
+type VariantPlace = Pick<SweepOptions, 'out' | 'reuse' | 'leastDetail'>
 
 export interface VariantOptions extends Pick<
   SweepOptions,
   'out' | 'command' | 'fresh' | 'reuse' | 'shard' | 'automatic' | 'signal'
 > {
   /** Sweeps one variant into its folder. */
-  sweepOne(
-    variant: Variants[number],
-    where: Pick<SweepOptions, 'leastDetail'> & { out: string; reuse: string[] },
-  ): Promise<SweepResult>
-  /** Asked whenever all are complete: whether their allocations want more replications now. */
-  again?: ((found: Findings) => boolean) | undefined
+  sweepVariant(variant: Variants[number], place: VariantPlace): Promise<SweepResult>
+  /** Asked whenever all named variants are complete: whether their allocations want more replications now. */
+  again?: ((findings: Findings) => boolean) | undefined
+}
+
+export interface StudyResult extends SweepResult {
+  /** The result of each variant, with the warnings that the study does not have. After a stop, later ones are missing. */
+  readonly variants: readonly SweepResult[]
 }
 
 /** @throws when the folder cannot be used */
 export async function sweepVariants(
   study: ResolvedStudy<AllocatedStudy>,
   options: VariantOptions,
-): Promise<SweepResult> {
-  const { out, fresh = false, shard } = options
+): Promise<StudyResult> {
+  const { variants } = study
+  const { out, reuse, fresh = false, shard } = options
+  if (plainStudyOf(study) !== undefined) {
+    const result = await options.sweepVariant(variants[0]!, { out, reuse })
+    return { ...result, variants: [{ ...result, warnings: [] }] }
+  }
   checkRoom(study, out)
   const writeOptions = { ...options, earlierSummary: hashOfSummary(out) }
-  const journal = Journal.open(
-    out,
-    { study: study.name, model: 'variants', set: study.description.set },
-    { fresh, shard },
-  )
+  const journal = Journal.open(out, identityOf(study.description), { fresh, shard })
   try {
     if (fresh) for (const folder of savedVariants(out)) deleteFolder(folder)
-    else if (shard === undefined) followRenames(study.variants, out)
-    const { variants } = study
-    for (let made = 0; ;) {
-      const each = await sweepEach(variants, options)
-      const counts = countsOf(study, each, out)
-      made += counts.total - counts.reused
-      if (each.some(({ complete, isStopped }) => !complete || isStopped)) return { ...counts, ...(shard && { shard }) }
-      const findings = joinedFindings(
-        study,
-        each.map((one) => one.findings!),
-      )
-      if (options.again?.(findings) !== true)
-        return {
-          ...counts,
-          reused: Math.max(0, counts.total - made),
-          ...(await writeJoined(variants, withoutConstantCharts(findings, options.automatic), writeOptions)),
-          isStopped: options.signal?.aborted,
-        }
+    else if (shard === undefined) followRenames(variants, out)
+    for (let executed = 0; ;) {
+      const results = await sweepEach(variants, options)
+      const counts = countsOf(study, results, out)
+      executed += counts.total - counts.reused
+      const isUnfinished = results.some(({ complete, isStopped }) => !complete || isStopped)
+      if (isUnfinished) return { ...counts, ...(shard && { shard }) }
+      const variantFindings = results.map((result) => result.findings!)
+      const findings = joinedFindings(study, variantFindings)
+      if (options.again?.(findings) === true) continue
+      const written = await writeJoined(variants, withoutConstantCharts(findings, options.automatic), writeOptions)
+      const reused = Math.max(0, counts.total - executed)
+      return { ...counts, ...written, reused, isStopped: options.signal?.aborted }
     }
   } finally {
     journal.close()
@@ -85,51 +83,45 @@ export async function sweepVariants(
 export function mergeShards(
   study: ResolvedStudy,
   options: Pick<SweepOptions, 'out' | 'command'> & { readonly reuse: readonly string[] },
-): Promise<SweepResult> {
-  const plain = plainStudyOf(study)
-  if (plain !== undefined) return mergeParts(plain, options)
-  const sweepOne: VariantOptions['sweepOne'] = (variant, where) => {
+): Promise<StudyResult> {
+  const sweepVariant: VariantOptions['sweepVariant'] = (variant, place) => {
     // A merge accepts any code, so a variant must see only its own runs: another variant may have the same ids.
-    const reuse = options.reuse.map((folder) => `${folder}/${variant.folder}`)
-    return mergeParts(variant.study, { ...options, ...where, reuse })
+    const reuse = options.reuse.map((folder) => join(folder, variant.folder))
+    return mergeParts(variant.study, { ...options, ...place, reuse })
   }
-  return sweepVariants(study, { ...options, sweepOne })
+  return sweepVariants(study, { ...options, sweepVariant })
 }
 
-function sweepEach(variants: Variants, { out, reuse = [], sweepOne }: VariantOptions): Promise<SweepResult[]> {
-  const sweepAt = (index: number, leastDetail: SweepOptions['leastDetail']): Promise<SweepResult> => {
-    const variant = variants[index]!
-    const others = reuse.flatMap((folder) => [folder, join(folder, variant.folder)])
-    return sweepOne(variant, { out: join(out, variant.folder), reuse: others, leastDetail })
-  }
+function sweepEach(variants: Variants, { out, reuse = [], sweepVariant }: VariantOptions): Promise<SweepResult[]> {
   const studies = variants.map(({ study }) => study)
-  return eachAtOneDetail(studies, sweepAt)
+  return eachAtOneDetail(studies, (index, leastDetail) => {
+    const variant = variants[index]!
+    const reusable = reuse.flatMap((folder) => [folder, join(folder, variant.folder)])
+    return sweepVariant(variant, { out: join(out, variant.folder), reuse: reusable, leastDetail })
+  })
 }
 
-/** The outcome before anything is joined. A variant that has not begun counts with its planned runs. */
-function countsOf({ description, variants }: ResolvedStudy, each: readonly SweepResult[], out: string): SweepResult {
+/** The result before anything is joined. A variant that has not begun counts with its planned runs. */
+function countsOf({ description, variants }: ResolvedStudy, results: readonly SweepResult[], out: string): StudyResult {
   const sum = (key: 'points' | 'total' | 'reused' | 'missing' | 'left' | 'saved'): number =>
-    each.reduce((all, one) => all + one[key], 0)
-  const later = variants
-    .slice(each.length)
-    .reduce((all, { study }) => all + study.points.length * study.description.replications, 0)
+    results.reduce((total, result) => total + result[key], 0)
+  const notBegun = variants
+    .slice(results.length)
+    .reduce((total, { study }) => total + study.points.length * study.description.replications, 0)
   return {
+    ...unwritten,
     out,
     description,
-    each,
+    variants: results,
     points: sum('points'),
-    total: sum('total') + later,
+    total: sum('total') + notBegun,
     reused: sum('reused'),
-    missing: sum('missing') + later,
-    left: sum('left') + later,
+    missing: sum('missing') + notBegun,
+    left: sum('left') + notBegun,
     saved: sum('saved'),
-    failures: each.flatMap(({ failures }, i) =>
+    failures: results.flatMap(({ failures }, i) =>
       failures.map((run) => ({ ...run, point: joinedPoint(variants[i]!, run.point) })),
     ),
-    complete: false,
-    summary: [],
-    overloaded: [],
-    warnings: [],
   }
 }
 
@@ -140,36 +132,25 @@ async function writeJoined(
 ): Promise<Partial<SweepResult>> {
   const { description, runs, summary } = findings
   const { out } = options
-  if (variants.some(({ study }) => (study.rules.budget ?? study.allocate) !== undefined))
-    writeAllocation(
-      out,
-      Object.fromEntries(
-        Array.from(
-          Map.groupBy(runs, ({ point }) => point),
-          ([point, { length }]) => [point, length],
-        ),
-      ),
-    )
-  else if (variants[0]!.study.allocation === undefined) writeAllocation(out, undefined)
-  const texts = { runs: runsText(description, runs), summary: summaryText(description, summary) }
-  const keptPrevious = keepPreviousTables(out, texts)
-  saveNetworks(
-    out,
-    findings,
-    variants.map(({ study }) => study),
+  const studies = variants.map(({ study }) => study)
+  const described = description.variants!
+  const allocation = Array.from(
+    Map.groupBy(runs, ({ point }) => point),
+    ([point, { length }]) => [point, length],
   )
-  const formulas = description.variants!.flatMap((variant, i) => {
-    const study = { ...variants[i]!.study, description: variant.study }
+  saveAllocation(out, studies, Object.fromEntries(allocation))
+  const formulas = described.flatMap((variant, i) => {
+    const study = { ...studies[i]!, description: variant.study }
     const rows = formulaRows(study, pointsOf(study)).map((row) => ({ ...row, point: joinedPoint(variant, row.point) }))
     return joinedRows(description, variant, rows)
   })
-  const clashes = [...clashesIn(description.variants!).values()].map(
+  const clashes = [...clashesIn(described).values()].map(
     (text) => `${text}, so the metric is only in the tables under ${join(out, variantsFolder)}.`,
   )
-  const withCode = description.variants!.map((one) => ({ ...one, code: readManifest(join(out, one.folder)).code.hash }))
-  const saved = { ...findings, description: { ...description, variants: withCode } }
-  const warnings = [...clashes, ...(await writeResults(saved, texts, formulas, undefined, options))]
-  return { description, findings, summary, complete: true, keptPrevious, hasFormulas: formulas.length > 0, warnings }
+  const withCode = described.map((variant) => ({ ...variant, code: readManifest(join(out, variant.folder)).code.hash }))
+  const stored = { ...findings, description: { ...description, variants: withCode } }
+  const written = await writeResults({ findings: stored, studies, formulas }, options)
+  return { ...written, description, findings, summary, warnings: [...clashes, ...written.warnings] }
 }
 
 /** The folders with saved runs of variants, including those that the study no longer has. */
@@ -179,15 +160,15 @@ function savedVariants(out: string): string[] {
   return folders.filter((folder) => !Journal.entries(folder).next().done)
 }
 
-/** A new variant begins with a copy of the folder of one that is gone, if that has its first run. */
+/** A new variant begins with a copy of the folder of a removed variant, if that folder has its first run. */
 function followRenames(variants: Variants, out: string): void {
-  const left = new Set(savedVariants(out))
-  for (const { folder } of variants) left.delete(join(out, folder))
-  for (const { folder, study } of left.size === 0 ? [] : variants) {
+  const abandoned = new Set(savedVariants(out))
+  for (const { folder } of variants) abandoned.delete(join(out, folder))
+  for (const { folder, study } of abandoned.size === 0 ? [] : variants) {
     if (existsSync(join(out, folder))) continue
     const settings = planSettings(study)
     const { id } = specOf(settings, pointsOf(study)[0]!, 0)
-    const earlier = [...left].find((one) => Journal.savedIds(one, runCode(settings)).has(id))
+    const earlier = [...abandoned].find((saved) => Journal.savedIds(saved, runCode(settings)).has(id))
     if (earlier !== undefined) cpSync(earlier, join(out, folder), { recursive: true })
   }
 }

@@ -1,11 +1,10 @@
+/** Sweeps one variant, or a plain study, into its results folder, in three steps: open, run, write. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { isOfPolicy } from '../../../models/framework/model/policy/policy.ts'
 import { hashOfSummary } from '../../../analysis/write-guard.ts'
 import { saveMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
-import { runsText } from '../../../analysis/csv/runs-text.ts'
-import { summaryText } from '../../../analysis/csv/summary-text.ts'
 import type { TheoryRow } from '../../../analysis/csv/theory.ts'
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
@@ -17,25 +16,24 @@ import { theoryValues } from '../../study/design/theory.ts'
 import { pointsByDoubt } from '../../study/doubts.ts'
 import type { Study } from '../../study/study.ts'
 import type { Executor } from '../executor/executor.ts'
-import { writeAllocation } from '../precision/files/allocation.ts'
+import { saveAllocation } from '../precision/files/allocation.ts'
 import { withExtension } from '../precision/files/extend.ts'
 import type { AllocatedStudy } from '../precision/sampler.ts'
 import { runCode } from '../store/code-hash.ts'
 import { idRuleOf } from '../store/id-rule.ts'
 import { saveInputs } from '../store/input-files.ts'
-import { Journal } from '../store/journal.ts'
-import { keepPreviousTables } from '../store/previous-tables.ts'
+import { identityOf, Journal } from '../store/journal.ts'
 import type { Shard } from '../store/shard.ts'
 import { withStoredIds } from '../store/stored-ids.ts'
 import { checkRoom } from './check-room.ts'
-import { type Findings, theoryInSteps } from './findings.ts'
+import type { Findings } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
 import { many } from '../../../analysis/words.ts'
 import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
 import { runStudy, type StudyOptions, type StudyRuns } from './run-study.ts'
 import { lookForOtherCode } from './runs-of-other-code.ts'
-import { saveNetworks } from './save-networks.ts'
+import { theoryInSteps } from './theory-curves.ts'
 import { lengthAdvice } from '../../../analysis/longer-runs.ts'
 import { hasLevels } from '../../../analysis/chart/by-key.ts'
 import { asResolved } from '../../study/resolved.ts'
@@ -73,25 +71,26 @@ export interface SweepResult extends Omit<StudyRuns, 'allocation'> {
   readonly overloaded: readonly OverloadedPart[]
   /** Warnings about irreproducible results and misleading charts. */
   readonly warnings: readonly string[]
-  /** For a study with variants: the result of each, in their order. After a stop, the later ones are missing. */
-  readonly each?: readonly SweepResult[]
   /** Whether there is a formulas.csv. */
   readonly hasFormulas?: boolean
   /** Whether the tables that this sweep replaced were kept. */
   readonly keptPrevious?: boolean
   /** Why the runs are too short, or else what would give narrower intervals from them; absent if nothing is known. */
   readonly hint?: string | undefined
-  /** @internal The same, if it is about the length of the runs. */
+  /** @internal The hint, if it is about the length of the runs. */
   readonly advice?: string | undefined
 }
+
+/** The result of a sweep that has written no tables. */
+export const unwritten = { complete: false, summary: [], overloaded: [], warnings: [] } as const
 
 /**
  * Does the runs of a study that its results folder does not hold yet, saving each as soon as it is finished; then
  * writes runs.csv, summary.csv, estimates.csv, manifest.json and the charts. Tables that change are kept.
  * @throws when the folder cannot be used
  */
-export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promise<SweepResult> {
-  const opened = await openSweep(asked, options)
+export async function sweep(study: AllocatedStudy, options: SweepOptions): Promise<SweepResult> {
+  const opened = await openSweep(study, options)
   try {
     const runs = await runMissing(opened, options)
     return await writeSweep(opened, runs, options)
@@ -111,9 +110,9 @@ interface OpenedSweep {
   readonly journal: Journal
 }
 
-async function openSweep(asked: AllocatedStudy, options: SweepOptions): Promise<OpenedSweep> {
+async function openSweep(requested: AllocatedStudy, options: SweepOptions): Promise<OpenedSweep> {
   const { out, fresh = false, shard, reuse = [], merging = false } = options
-  const stored = withStoredIds(withDoubts(asked), fresh ? undefined : out, reuse)
+  const stored = withStoredIds(withDoubts(requested), fresh ? undefined : out, reuse)
   const study = fresh ? stored : withExtension(stored, out)
   const { description } = study
   countRuns(description, study.points)
@@ -124,11 +123,10 @@ async function openSweep(asked: AllocatedStudy, options: SweepOptions): Promise<
   for (const note of measured.notes) options.notice?.(note)
   checkRoom(asResolved(study), out)
   if (!merging) requireInputs(privateInputsOf(study.points.slice(0, 1), study.model.program))
-  const identity = { study: study.name, model: description.model, set: description.set, real: description.real }
   // Merging accepts runs from any code.
   const code = merging ? undefined : runCode(planSettings(study))
   const earlierSummary = hashOfSummary(out)
-  const journal = Journal.open(out, identity, { fresh, shard, reuse, ids: idRuleOf(study), code })
+  const journal = Journal.open(out, identityOf(description), { fresh, shard, reuse, ids: idRuleOf(study), code })
   return { study, points, theory, measured, earlierSummary, journal }
 }
 
@@ -144,8 +142,8 @@ async function runMissing({ study, points, theory, journal }: OpenedSweep, optio
     // Save the input files now, so that the runs of a stopped sweep can be repeated too. A folder with finished results
     // keeps its input files until new results replace them.
     if (!existsSync(join(out, 'manifest.json'))) saveInputs(out, model, points)
-    // A merge repeats no run.
-    // The runs of a policy have its metrics, since an edit gives them new ids; other runs need none of them.
+    // A saved run is repeated if it lacks one of these metrics. A merge repeats no run, and the metrics of a policy are
+    // never lacking, since an edit gives its runs new ids.
     const metrics = merging ? [] : description.metrics.filter(({ name, of }) => !isOfPolicy(model, of ?? name))
     const look = lookForOtherCode(journal, { ...options, metrics })
     const runs = await runStudy(study, { ...options, store: journal, look, theory, curves })
@@ -163,28 +161,30 @@ async function writeSweep(opened: OpenedSweep, studyRuns: StudyRuns, options: Sw
   const { findings, allocation = {}, ...runs } = studyRuns
   const { out, shard, signal } = options
   const counts = { out, points: points.length, ...runs, saved: runs.total - runs.missing - runs.failures.length }
-  if (findings === undefined) {
-    const nothing = { complete: false, isStopped: signal?.aborted, summary: [], overloaded: [], warnings: [] }
-    return { description: study.description, ...counts, ...nothing, ...(shard && { shard }) }
-  }
-  if (study.rules.budget !== undefined || study.allocate !== undefined) writeAllocation(out, allocation)
-  else if (study.allocation === undefined) writeAllocation(out, undefined)
+  if (findings === undefined)
+    return {
+      ...counts,
+      ...unwritten,
+      description: study.description,
+      isStopped: signal?.aborted,
+      ...(shard && { shard }),
+    }
+  saveAllocation(out, [study], allocation)
   const codeHash = commonCodeHash(journal, findings.runs, out)
   const { description, summary } = findings
-  const texts = { runs: runsText(description, findings.runs), summary: summaryText(description, summary) }
-  const keptPrevious = keepPreviousTables(out, texts)
-  saveInputs(out, study.model, findings.runs)
-  saveMeasurements(out, description, measured.points)
-  saveNetworks(out, findings, [study])
   const formulas = formulaRows({ ...study, description }, points)
-  const writing = writeResults(findings, texts, formulas, codeHash, { ...options, earlierSummary })
-  const fileWarnings = await writing.catch(afterFailures(runs.failures))
-  const warnings = [...runWarnings(study, findings), ...fileWarnings]
+  const saveInputFiles = (): void => {
+    saveInputs(out, study.model, findings.runs)
+    saveMeasurements(out, description, measured.points)
+  }
+  const finished = { findings, studies: [study], formulas, codeHash, saveInputs: saveInputFiles }
+  const written = await writeResults(finished, { ...options, earlierSummary }).catch(afterFailures(runs.failures))
+  const warnings = [...runWarnings(study, findings), ...written.warnings]
   const advice = lengthAdvice(description, summary, findings.runs, !study.rules.grows)
   const hint = advice ?? (hasFormulas(study.model) ? controlHint(study, findings) : undefined)
   const overloaded = overloadedIn(study, findings)
-  const written = { keptPrevious, hasFormulas: formulas.length > 0, complete: true, isStopped: signal?.aborted }
-  return { ...counts, ...written, description, findings, summary, overloaded, warnings, hint, advice }
+  const isStopped = signal?.aborted
+  return { ...counts, ...written, description, findings, summary, overloaded, warnings, hint, advice, isStopped }
 }
 
 /** The overloaded parts of a system, or the overloaded links of any other model. */
@@ -196,10 +196,10 @@ function overloadedIn({ model }: Study, { description, runs }: Findings): Overlo
 
 /** In its description, the doubts about a study reach the manifest and the captions of the charts. */
 function withDoubts(study: AllocatedStudy): AllocatedStudy {
-  const found = pointsByDoubt(study)
-  if (found.size === 0) return study
-  const doubtedPoints = Object.fromEntries([...found].filter(([, ids]) => ids.length < study.points.length))
-  return { ...study, description: { ...study.description, doubts: [...found.keys()], doubtedPoints } }
+  const doubted = pointsByDoubt(study)
+  if (doubted.size === 0) return study
+  const doubtedPoints = Object.fromEntries([...doubted].filter(([, ids]) => ids.length < study.points.length))
+  return { ...study, description: { ...study.description, doubts: [...doubted.keys()], doubtedPoints } }
 }
 
 /** Computes the rows of `theory.csv` while the workers are busy. After an error they are computed again, which reports it. */

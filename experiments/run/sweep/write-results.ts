@@ -10,13 +10,19 @@ import { type FormulaRow, formulasText } from '../../../analysis/csv/formulas-te
 import { distributionsText } from '../../../analysis/csv/distributions.ts'
 import { estimatesText } from '../../../analysis/csv/estimates-text.ts'
 import { seriesText } from '../../../analysis/csv/series.ts'
-import { levelsText } from '../../../analysis/csv/summary-text.ts'
+import { runsText } from '../../../analysis/csv/runs-text.ts'
+import { levelsText, summaryText } from '../../../analysis/csv/summary-text.ts'
 import { theoryText } from '../../../analysis/csv/theory.ts'
 import { buildManifest, type CodeState, codeState, writeManifest } from '../../../analysis/manifest.ts'
 import { packageRoot, packageVersion } from '../../../models/framework/package-root.ts'
 import { bestFile } from '../precision/files/best-table.ts'
 import { buildId } from '../../inputs/build-id.ts'
-import { distributionsOf, type Findings } from './findings.ts'
+import type { PlannedStudy } from '../../study/planned.ts'
+import { keepPreviousTables } from '../store/previous-tables.ts'
+import { distributionsOf } from './distributions.ts'
+import type { Findings } from './findings.ts'
+import { saveNetworks } from './save-networks.ts'
+import type { SweepResult } from './sweep.ts'
 import { updatePaper } from './update-paper.ts'
 import { hasLevels } from '../../../analysis/chart/by-key.ts'
 import type { StudyOptions } from './run-study.ts'
@@ -35,18 +41,29 @@ export interface WriteOptions extends Pick<StudyOptions, 'automatic' | 'signal'>
   readonly earlierSummary: string
 }
 
-/**
- * Writes the tables, the manifest and the charts, and updates the papers that have the study.
- * @returns what the user should know of these files
- */
+/** What a finished sweep has to write. */
+interface FinishedSweep {
+  readonly findings: Findings
+  /** The plain study or the variants, whose networks the maps show. */
+  readonly studies: readonly PlannedStudy[]
+  readonly formulas: readonly FormulaRow[]
+  /** The hash of the code of the runs; absent for joined variants. */
+  readonly codeHash?: string | undefined
+  /** Saves the input files. It is called once the previous tables have been kept with theirs. */
+  readonly saveInputs?: () => void
+}
+
+/** Writes the tables, the manifest and the charts, and updates the papers that have the study. */
 export async function writeResults(
-  { description: study, runs, summary, theory, series }: Findings,
-  texts: { readonly runs: string; readonly summary: string },
-  formulas: readonly FormulaRow[],
-  codeHash: string | undefined,
+  { findings, studies, formulas, codeHash, saveInputs }: FinishedSweep,
   { out, command, automatic, signal, paper, earlierSummary }: WriteOptions,
-): Promise<string[]> {
-  const counts = distributionsOf({ description: study, runs })
+): Promise<Pick<SweepResult, 'complete' | 'keptPrevious' | 'hasFormulas' | 'warnings'>> {
+  const { description: study, runs, summary, theory, series } = findings
+  const texts = { runs: runsText(study, runs), summary: summaryText(study, summary) }
+  const keptPrevious = keepPreviousTables(out, texts)
+  saveInputs?.()
+  saveNetworks(out, findings, studies)
+  const distributions = distributionsOf({ description: study, runs })
   // The summary is first: new runs beside an old summary, as a crash could leave them, would look like a further change.
   const tables = Object.entries({
     'summary.csv': texts.summary,
@@ -56,7 +73,7 @@ export async function writeResults(
     'theory.csv': theory.length > 0 ? theoryText(study, theory) : undefined,
     'formulas.csv': formulas.length > 0 ? formulasText(study, formulas) : undefined,
     'series.csv': series && seriesText(study, series),
-    'distributions.csv': counts.length > 0 ? distributionsText(study, counts) : undefined,
+    'distributions.csv': distributions.length > 0 ? distributionsText(study, distributions) : undefined,
   })
   const differing = tables.flatMap(([name, text]) => (text !== undefined && hasText(join(out, name), text) ? [] : name))
   checkFolder(out, differing)
@@ -70,23 +87,17 @@ export async function writeResults(
   for (const [name, text] of tables) writeOrDelete(join(out, name), text)
   // `meanwhile best` writes this file after the sweep.
   writeOrDelete(join(out, bestFile), undefined)
-  writeManifest(
-    out,
-    buildManifest({
-      command,
-      version: packageVersion(),
-      study,
-      records: runs,
-      code: { ...(loadedCode ??= codeState(packageRoot)), ...(codeHash !== undefined && { hash: codeHash }) },
-    }),
-  )
-  const doubts = outdatedWarnings(out)
+  loadedCode ??= codeState(packageRoot)
+  const code = { ...loadedCode, ...(codeHash !== undefined && { hash: codeHash }) }
+  writeManifest(out, buildManifest({ command, version: packageVersion(), study, records: runs, code }))
+  const warnings = outdatedWarnings(out)
   for (const { folder, deleted } of papers)
-    for (const warning of await updatePaper(folder, deleted, paper, signal)) doubts.push(warning)
-  if (study.charts.length === 0) return doubts
+    for (const warning of await updatePaper(folder, deleted, paper, signal)) warnings.push(warning)
+  const written = { complete: true, keptPrevious, hasFormulas: formulas.length > 0, warnings }
+  if (study.charts.length === 0) return written
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   const drawn = await drawCharts(out, { build: buildId(), onlySvg: automatic !== undefined, signal })
-  return [...doubts, ...drawn.flatMap(({ warnings }) => warnings)]
+  return { ...written, warnings: [...warnings, ...drawn.flatMap((chart) => chart.warnings)] }
 }
 
 function outdatedWarnings(out: string): string[] {

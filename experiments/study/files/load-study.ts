@@ -1,8 +1,8 @@
 /**
  * The part of studies that needs Node. `bundled.ts` finds a study by name or path, `module.ts` imports one written in
  * TypeScript or JavaScript, and `library.ts` finds the models and files that it names. `../resolve.ts` does the checking.
- * `named-model.ts` serves commands that take either a model or a study. `varied-study.ts` writes the study of
- * `sweep --vary`, and `saved-study.ts` keeps it with its results.
+ * `named-model.ts` serves commands that take either a model or a study. `study-to-sweep.ts` adds the results folder
+ * (`own-folder.ts`). `varied-study.ts` makes the study of `sweep --vary`, and `saved-study.ts` keeps it with its results.
  * @module
  */
 import { dirname, resolve } from 'node:path'
@@ -24,8 +24,8 @@ import { type OpenedStudy, readWithSettings, resolveStudy } from '../resolve.ts'
 
 /**
  * Reads a study by the path of its file (YAML, or a module whose default export is made by `defineStudy`) or by the name
- * of a bundled one.
- * @param set values in place of those in the file, as if they stood under its `fix` or `run`
+ * of a bundled study.
+ * @param set values in place of those in the file, as if they were under its `fix` or `run`
  * @throws {StudyError} for a problem in the file, with its place, or in a setting
  */
 export async function loadStudy(nameOrFile: string, set: Settings = {}): Promise<Study> {
@@ -72,10 +72,10 @@ export async function openStudy(nameOrFile: string, read?: FilesRead, libraryIn 
 }
 
 /** A model with its defaults as a study, for the options of a command to add to. */
-export function openModel(given: string, title = given, read?: FilesRead): OpenedStudy {
-  const error: StudySource['error'] = (_, message) => new StudyError(message, given)
-  const source = { file: given, content: { model: given, title }, error, place: () => undefined }
-  return { name: given, source, library: onDisk('.', read) }
+export function openModel(model: string, title = model, read?: FilesRead): OpenedStudy {
+  const error: StudySource['error'] = (_, message) => new StudyError(message, model)
+  const source = { file: model, content: { model, title }, error, place: () => undefined }
+  return { name: model, source, library: onDisk('.', read) }
 }
 
 /**

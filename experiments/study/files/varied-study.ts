@@ -1,17 +1,22 @@
-/** Writes the study that a `sweep` with `--vary` or `--metric` stands for. It is then swept like any other. */
+/** Makes the study that a `sweep` with `--vary` or `--metric` stands for. It is then swept like any other. */
 import { existsSync } from 'node:fs'
-import { basename, isAbsolute, join, relative } from 'node:path'
+import { basename, dirname, isAbsolute, join, relative } from 'node:path'
 import { commandLine, type Settings, settingWords } from '../../../analysis/command-line.ts'
-import type { ChartSpec, StudyDescription } from '../../../analysis/record.ts'
+import type { StudyDescription } from '../../../analysis/record.ts'
 import { isBundled } from '../../../models/framework/catalogue/registry.ts'
+import { omit } from '../../../models/framework/values/maps.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
 import { NotAModel, projectModels, registerModel } from '../../inputs/user-model/register-model.ts'
 import { completedChart } from '../charts/automatic.ts'
+import { refuseMistakesOfStudy } from '../factors/stated-values.ts'
 import { writtenLevels } from '../factors/written-levels.ts'
+import { chartsShapeModel } from '../fields.ts'
+import { type OpenedStudy, resolveStudy, withSource } from '../resolve.ts'
+import { plainStudyOf, type ResolvedStudy } from '../resolved.ts'
 import { hasScenario } from '../run-settings/default-windows.ts'
 import { changedSource, choices, isMap, Place } from '../text/place.ts'
-import { StudyError } from '../text/study-error.ts'
 import { withoutEnv } from '../text/shared-text.ts'
+import { StudyError } from '../text/study-error.ts'
 import { studyText } from '../text/study-text.ts'
 import { type StudySource, StudyText } from '../text/text.ts'
 import { withFactors } from '../text/with-settings.ts'
@@ -19,105 +24,103 @@ import { chosenVariant, hasVariants, variantNames } from '../variants/overlay.ts
 import { onDisk } from './library.ts'
 import { openModel, openStudy } from './load-study.ts'
 import { isModule } from './module.ts'
-import { folderOfStudy, savedStudyName, type StudyToSave } from './saved-study.ts'
-import { omit } from '../../../models/framework/values/maps.ts'
-import { type OpenedStudy, resolveStudy } from '../resolve.ts'
-import { asResolved, plainStudyOf, type ResolvedStudy } from '../resolved.ts'
-import { mainMetricsOf } from '../main-metrics.ts'
-import { checkShown, type Study } from '../study.ts'
-import { checkShape } from '../schema/check-shape.ts'
-import { inputReader } from '../input-reader.ts'
-import { withFiles } from '../../../models/framework/parameters/data/input-texts.ts'
+import { folderToSave, isSavedIn, nameInPlace, siblingsOf } from './own-folder.ts'
+import { folderOfStudy, savedStudyName } from './saved-study.ts'
+import { isVaried, parameterNames, type StudyToSweep, type SweepRequest } from './study-to-sweep.ts'
 
 type Content = Readonly<Record<string, unknown>>
 
-/** What the options of a sweep change. */
-export interface Variation {
-  /** The levels of each factor, as they were typed. */
-  readonly vary: Settings
-  readonly set: Settings
-  readonly metrics: readonly string[] | undefined
-}
-
-export interface VariedStudy extends StudyToSave {
-  /** Present if its charts are automatic: the text of the study with only the charts of these ids. */
-  readonly withCharts?: (ids: readonly string[]) => string
-  /** The study as it is once it is saved in a results folder, under a name. Messages then point at the saved file. */
-  resolveIn(results: string, name: string): Promise<ResolvedStudy>
-}
-
 /** Keys that hold only for the original design points. */
-const ofOriginal = ['claims', 'lesson', 'opening']
+const originalKeys = ['claims', 'lesson', 'opening']
 /** Keys that go with the charts of a study. */
-const ofCharts = ['charts', 'figures', 'measured', 'names', 'styles']
+const chartKeys = ['charts', 'figures', 'measured', 'names', 'styles']
 
 /**
- * The study of a model or a study with other factors or metrics. A study keeps its charts if they still fit.
- * @param given a model, which starts from its defaults, or a study
+ * The study of a model or a study with other factors or metrics. Its messages point at the file that it will be saved in.
+ * @param target a model, which starts from its defaults, or a study
+ * @returns undefined if the options only set values, and these make another study of a saved one
  * @throws {StudyError} that points at the option, or at the original study
  */
-export async function variedStudy(given: string, variation: Variation, read?: FilesRead): Promise<VariedStudy> {
-  const { vary, metrics } = variation
-  const base = await baseOf(given, Object.keys(vary).length > 0, read)
-  const words = Object.keys(vary).length > 0 ? ['by', ...Object.keys(vary)] : (metrics ?? [])
-  const suffix = words.join('-').replaceAll(/[^\w-]+/g, '-')
-  const name = `${base.name}-${suffix.slice(0, 80)}`
-  const source = changed(base, variation)
-  const resolveContent = (content: Content): Promise<ResolvedStudy> =>
-    resolveStudy({ ...base, name, source: changedSource(source, { content }) })
-  const withOwnCharts = omit(source.content as Content, ofOriginal)
-  const withoutCharts = { ...omit(withOwnCharts, ofCharts), charts: [] }
-  const header = headerOf(given, variation, base.folder, studyText(withoutCharts))
+export async function variedStudy(
+  target: string,
+  request: SweepRequest,
+  read?: FilesRead,
+): Promise<StudyToSweep | undefined> {
+  const { set, vary = {}, metrics } = request
+  const factors = Object.keys(vary)
+  const base = await baseOf(target, factors.length > 0, read)
+  const { folder } = base
+  const source = withRequest(base, request)
+  const chartless = { ...omit(source.content as Content, [...originalKeys, ...chartKeys]), charts: [] }
+  const header = headerOf(target, request, folder, studyText(chartless))
   const textOf = (content: Content): string => header + withoutEnv(studyText(content))
 
-  /** @param checked the study without its charts, if they cannot change its runs */
-  const toSave = (content: Content, checked?: Study): VariedStudy => {
-    const text = textOf(content)
-    const resolveIn = async (results: string, savedName: string): Promise<ResolvedStudy> => {
-      const saved = new StudyText(join(results, savedStudyName), text)
-      if (checked?.name === savedName) return asResolved(withChartsOf(saved, checked))
-      return await resolveStudy({ name: savedName, source: saved, library: onDisk(base.folder, read) })
-    }
-    return { name, text, folder: base.folder, resolveIn }
-  }
+  // With the options that made it, or with more levels or replications, a saved study goes on in its own folder.
+  const savedName = nameInPlace(target, request.out)
+  const goesOn = savedName !== undefined && isSavedIn(dirname(target), textOf(chartless), 'extent')
+  if (!goesOn && !isVaried(request)) return undefined
+  const suffix = (factors.length > 0 ? ['by', ...factors] : (metrics ?? [])).join('-').replaceAll(/[^\w-]+/g, '-')
+  const name = goesOn ? savedName : `${base.name}-${suffix.slice(0, 80)}`
 
-  const mayKeepCharts = metrics === undefined && Array.isArray(withOwnCharts['charts'])
-  if (mayKeepCharts && (await resolveContent(withOwnCharts).then(Boolean, () => false))) return toSave(withOwnCharts)
-  const resolved = await resolveContent(withoutCharts)
-  const { description } = resolved
-  const plain = plainStudyOf(resolved)
-  const main = mainMetricsOf(description)
-  const overTime = plain && hasScenario(plain) ? chartsOverTime(description, metrics, main) : []
-  const charts = [...chartsOf(description, metrics ?? drawnIn(withOwnCharts, description) ?? main), ...overTime]
-  // A chart over time adds runs, and a chart of a system may add metrics by class.
-  const isFinal = base.isModel && overTime.length === 0 && plain?.model.system === undefined
-  return {
-    ...toSave({ ...withoutCharts, charts }, isFinal ? plain : undefined),
-    withCharts: (ids) => textOf({ ...withoutCharts, charts: charts.filter(({ id }) => ids.includes(id)) }),
+  const { resolved, content, automatic } = await withCharts({ ...base, name, source }, chartless, metrics)
+  const toSave = { name, folder, text: textOf(content) }
+  const out = goesOn ? dirname(target) : folderToSave(toSave, request)
+  const study = await withSource(resolved, new StudyText(join(out, savedStudyName), toSave.text))
+  refuseMistakesOfStudy(study, [...parameterNames(set), ...factors])
+  const reuse = request.fresh === true ? [] : siblingsOf(toSave, out)
+  if (automatic === undefined) return { ...study, out, reuse, toSave }
+  const textWithCharts = (ids: readonly string[]): string =>
+    textOf({ ...chartless, charts: automatic.filter(({ id }) => ids.includes(id)) })
+  return { ...study, out, reuse, toSave, textWithCharts }
+}
+
+interface ChartedStudy {
+  /** Has the design points of `content`, and perhaps not yet its charts. */
+  readonly resolved: ResolvedStudy
+  readonly content: Content
+  /** The charts of `content`, unless they are those of the original study. */
+  readonly automatic?: readonly { readonly id: string }[]
+}
+
+/**
+ * Reads a study, and decides on its charts: it keeps its own if they still fit, and else gets one for each metric.
+ * @param metrics those that the user has named
+ */
+async function withCharts(
+  opened: OpenedStudy,
+  chartless: Content,
+  metrics: SweepRequest['metrics'],
+): Promise<ChartedStudy> {
+  const { source } = opened
+  const original = omit(source.content as Content, originalKeys)
+  const originalSource = changedSource(source, { content: original })
+  const mayKeepCharts = metrics === undefined && Array.isArray(original['charts'])
+  const isShapedByCharts = chartsShapeModel(new Place(originalSource))
+  if (mayKeepCharts && isShapedByCharts) {
+    const shaped = await resolveStudy({ ...opened, source: originalSource }).catch(() => undefined)
+    if (shaped !== undefined) return { resolved: shaped, content: original }
   }
+  const resolved = await resolveStudy({ ...opened, source: changedSource(source, { content: chartless }) })
+  if (mayKeepCharts && !isShapedByCharts && (await withSource(resolved, originalSource).then(Boolean, () => false)))
+    return { resolved, content: original }
+  const { description, mainMetrics } = resolved
+  const plain = plainStudyOf(resolved)
+  const overTime = plain && hasScenario(plain) ? chartsOverTime(description, metrics, mainMetrics) : []
+  const charts = [...chartsOf(description, metrics ?? drawnIn(original, description) ?? mainMetrics), ...overTime]
+  return { resolved, content: { ...chartless, charts }, automatic: charts }
 }
 
 /** The comment at the top of a saved study: the command that made it, and how to change it. */
-function headerOf(given: string, { vary, set, metrics }: Variation, folder: string, text: string): string {
+function headerOf(target: string, { vary = {}, set, metrics }: SweepRequest, folder: string, text: string): string {
   const options = [
     ...Object.entries(vary).flatMap(([factor, levels]) => ['--vary', `${factor}=${levels}`]),
     ...settingWords(set),
     ...(metrics === undefined ? [] : ['--metric', ...metrics]),
   ]
-  const command = commandLine(['meanwhile', 'sweep', given, ...options]).replaceAll(/[\r\n]+/g, ' ')
-  const place = folder === '.' ? 'the folder where that ran' : `the folder of ${basename(given)}`
-  const ofEnv = withoutEnv(text) === text ? '' : ', and put back the values under "env"'
-  return `# The study of: ${command}\n# To change it, copy it into ${place}${ofEnv}.\n`
-}
-
-/** A checked study with a new source, which differs from its own only in the charts. */
-function withChartsOf(source: StudySource, study: Study): Study {
-  const root = new Place(source)
-  const content = checkShape(root)
-  const description = { ...study.description, charts: content.charts as ChartSpec[] }
-  const charted = { ...study, file: source.file, source, content, description }
-  withFiles(inputReader(study.readText, content.logs), () => checkShown(root, charted, [charted]))
-  return charted
+  const command = commandLine(['meanwhile', 'sweep', target, ...options]).replaceAll(/[\r\n]+/g, ' ')
+  const place = folder === '.' ? 'the folder where that ran' : `the folder of ${basename(target)}`
+  const envAdvice = withoutEnv(text) === text ? '' : ', and put back the values under "env"'
+  return `# The study of: ${command}\n# To change it, copy it into ${place}${envAdvice}.\n`
 }
 
 /** The latency and the throughput among the main metrics against time; or else the metrics that the user has named. */
@@ -126,11 +129,12 @@ function chartsOverTime(
   named: readonly string[] | undefined,
   main: readonly string[],
 ): { id: string }[] {
-  const isSingle = (name: string): boolean => study.metrics.some((one) => one.name === name && one.by === undefined)
-  const ofRequests = main
+  const isSingle = (name: string): boolean =>
+    study.metrics.some((metric) => metric.name === name && metric.by === undefined)
+  const requestMetrics = main
     .filter((name) => /(?:^|\.)meanLatency$/.test(name))
     .flatMap((name) => [name, name.replace(/meanLatency$/, 'throughput')].filter(isSingle))
-  const metrics = named?.filter(isSingle) ?? (ofRequests.length > 0 ? ofRequests : main.slice(0, 2))
+  const metrics = named?.filter(isSingle) ?? (requestMetrics.length > 0 ? requestMetrics : main.slice(0, 2))
   return metrics.map((y) => ({ id: `${idOf(y)}-over-time`, ...completedChart(study, { kind: 'timeseries', y: [y] }) }))
 }
 
@@ -152,45 +156,39 @@ export function chartsOf(study: StudyDescription, metrics: readonly string[]): {
 interface Base extends OpenedStudy {
   /** Where its paths start. */
   readonly folder: string
-  readonly isModel?: boolean
 }
 
 /** @param prefersModel what is meant by a name that both a bundled model and its study have */
-async function baseOf(given: string, prefersModel: boolean, read: FilesRead): Promise<Base> {
-  if (prefersModel && (await isModel(given))) {
-    const { model } = await registerModel(given, '.', read)
-    return { ...openModel(given, model.title, read), name: model.name, folder: '.', isModel: true }
+async function baseOf(target: string, prefersModel: boolean, read: FilesRead): Promise<Base> {
+  if (prefersModel && (await isModel(target))) {
+    const { model } = await registerModel(target, '.', read)
+    return { ...openModel(target, model.title, read), name: model.name, folder: '.' }
   }
-  const opened = await openStudy(given, read)
+  const opened = await openStudy(target, read)
   // A bundled study names no files, so paths among the options are the only ones.
   if (opened.isBundled === true) return { ...opened, library: onDisk('.', read), folder: '.' }
   return { ...opened, folder: relative('.', folderOfStudy(opened.source.file)) || '.' }
 }
 
 /** Whether a name or a path stands for a model, and not for a study. */
-export async function isModel(given: string): Promise<boolean> {
-  if (isBundled(given) || projectModels().has(given)) return true
-  if (!isModule(given) || !existsSync(given)) return false
+export async function isModel(target: string): Promise<boolean> {
+  if (isBundled(target) || projectModels().has(target)) return true
+  if (!isModule(target) || !existsSync(target)) return false
   // A file that cannot be loaded is reported by whoever loads it next.
-  return await registerModel(given).then(Boolean, (error) => !(error instanceof NotAModel))
+  return await registerModel(target).then(Boolean, (error) => !(error instanceof NotAModel))
 }
 
-/** The study with the options in place of its own values. */
-function changed({ source: written, folder }: Base, { vary, set, metrics }: Variation): StudySource {
+/** The study with the options in place of its values. */
+function withRequest({ source: written, folder }: Base, { vary = {}, set, metrics }: SweepRequest): StudySource {
   const [chosen, fixed] = chosenVariant(written, set)
-  const { variant: wanted, ...factors } = vary
-  const isOfVariants = wanted !== undefined && hasVariants(chosen)
-  const fromBase = (path: string): string => pathFrom(folder, path)
+  const { variant: variantLevels, ...factors } = vary
+  const variesVariants = variantLevels !== undefined && hasVariants(chosen)
+  const withMovedPaths = (text: string): string => text.replaceAll(codeFile, (path) => pathFrom(folder, path))
   const fromFolder = (values: Settings): Settings =>
-    Object.fromEntries(Object.entries(values).map(([name, text]) => [name, text.replaceAll(codeFile, fromBase)]))
-  const source = withFactors(
-    changedSource(isOfVariants ? withVariants(chosen, wanted) : chosen, { variant: undefined }),
-    {
-      vary: fromFolder(isOfVariants ? factors : vary),
-      set: fromFolder(fixed),
-      metrics,
-    },
-  )
+    Object.fromEntries(Object.entries(values).map(([name, text]) => [name, withMovedPaths(text)]))
+  const narrowed = changedSource(variesVariants ? withVariants(chosen, variantLevels) : chosen, { variant: undefined })
+  const levels = fromFolder(variesVariants ? factors : vary)
+  const source = withFactors(narrowed, { vary: levels, set: fromFolder(fixed), metrics })
   const { derive, where } = source.content as Content
   if ([where, ...Object.values(isMap(derive) ? derive : {})].some((value) => typeof value === 'function'))
     throw new StudyError(

@@ -1,5 +1,5 @@
 /** One variant as an ordinary study: its keys laid over the shared ones. Errors point at the line that a value comes from. */
-import type { Settings } from '../../../analysis/command-line.ts'
+import { commandLine, type Settings } from '../../../analysis/command-line.ts'
 import { levelOf } from '../../../analysis/variants.ts'
 import { choices, isMap, Place } from '../text/place.ts'
 import { homeByValue, keyAdvice } from '../schema/unknown-key.ts'
@@ -86,6 +86,15 @@ export function variantNames(source: StudySource): string[] {
     if (shared === undefined) return name
     throw entry.at('run', shared).keyError(`all variants share "${shared}"; move it to the "run" of the study`)
   })
+}
+
+/** @throws {StudyError} for a study with variants, where one design is needed */
+export function refuseVariants(source: StudySource): void {
+  if (!hasVariants(source)) return
+  const names = variantNames(source)
+  const option = commandLine(['--set', `variant=${names[0]}`])
+  const problem = `this takes one design, and the study has variants: ${names.join(', ')}. Choose one with ${option}`
+  throw source.error(['variants'], problem, 'key')
 }
 
 /** @param name one of `variantNames` */

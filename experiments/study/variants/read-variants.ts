@@ -22,12 +22,13 @@ import { choice } from '../../../models/framework/model/definition.ts'
 import { checkShape } from '../schema/check-shape.ts'
 import { withTitle } from '../schema/defaults.ts'
 import { inputReader } from '../input-reader.ts'
+import { mainMetricsOf } from '../main-metrics.ts'
 import { mentions } from '../metrics/named-percentiles.ts'
 import { choices, Place } from '../text/place.ts'
 import { readClaim } from '../metrics/read-claim.ts'
 import type { StudyContent } from '../schema/schema.ts'
 import { applyCommonKeys } from '../charts/charts.ts'
-import { checkShown, readStudy, type Study, type StudyLibrary, type StudyTable } from '../study.ts'
+import { checkShown, type Study, type StudyTable } from '../study.ts'
 import type { StudySource } from '../text/text.ts'
 import { withSettings } from '../text/with-settings.ts'
 import { variantNames, variantSource, folderName, placeOfVariant } from './overlay.ts'
@@ -37,13 +38,13 @@ import { variantsIn } from '../../../analysis/chart/variants.ts'
 import { described, type ResolvedStudy, type StudyVariant, withBudget } from '../resolved.ts'
 
 /**
+ * @param readVariant reads the source of one variant
  * @param set values in place of those in the file, for every variant
  * @throws {StudyError} for the first problem, with its place
  */
 export async function readVariants(
-  name: string,
   source: StudySource,
-  library: StudyLibrary,
+  readVariant: (variant: StudySource) => Promise<Study>,
   set: Settings = {},
 ): Promise<ResolvedStudy> {
   const root = new Place(source)
@@ -51,12 +52,13 @@ export async function readVariants(
   refuseSingleKeys(root)
   const variants: StudyVariant[] = []
   for (const called of names) {
-    const read = await readStudy(name, withSettings(variantSource(source, called), set), library)
+    const read = await readVariant(withSettings(variantSource(source, called), set))
     const description = { ...read.description, ...(Object.keys(set).length > 0 && { set }) }
     const study = withBudget({ ...read, description }, read.rules.budget, names.length)
     variants.push({ name: called, folder: `${variantsFolder}/${folderName(called, study.model.name)}`, study })
   }
-  const content = checkShape(new Place(withTitle(variants[0]!.study.source, name)))
+  const { name, readText, source: firstSource } = variants[0]!.study
+  const content = checkShape(new Place(withTitle(firstSource, name)))
   const { charts = [], figures, claims } = content
   const description = joinedDescription(
     { charts: charts as ChartSpec[], ...(figures && { figures }), ...(claims && { claims }) },
@@ -71,11 +73,11 @@ export async function readVariants(
     ),
   }
   const planned = variants.map(({ study }) => study)
-  withFiles(inputReader(library.readText, content.logs), () => checkShown(root, table, planned))
+  withFiles(inputReader(readText, content.logs), () => checkShown(root, table, planned))
   applyCommonKeys(root, description, table.model, planned)
   checkEachHas(root, table)
   warnOfUnlike(root, variants)
-  return { ...table, name, file: source.file, source, variants }
+  return { ...table, name, file: source.file, source, variants, mainMetrics: mainMetricsOf(description) }
 }
 
 function refuseSingleKeys(root: Place): void {

@@ -9,7 +9,7 @@ import { withinBudget } from './search-options.ts'
 import { attended } from '../../../cli/terminal/attended.ts'
 import { exitCodes, note, print, warn } from '../../../cli/terminal/terminal.ts'
 import { asJson, doubtsOf, cheapestText, whyUnsupported } from './cheapest-report.ts'
-import { ownFolder } from '../../../cli/commands/study/own-folder.ts'
+import { ownFolder } from '../../../experiments/study/files/own-folder.ts'
 import { asResolved } from '../../../experiments/study/resolved.ts'
 
 /**

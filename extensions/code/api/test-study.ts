@@ -3,16 +3,14 @@ import { dirname, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { hasCode } from '../../../models/framework/model/description.ts'
 import { isInlineCode } from '../../../experiments/study/system/code-box.ts'
-import { findStudy } from '../../../experiments/study/files/bundled.ts'
-import { onDisk, readTextFile } from '../../../experiments/study/files/library.ts'
-import { isModule, readModule } from '../../../experiments/study/files/module.ts'
+import { onDisk } from '../../../experiments/study/files/library.ts'
+import { openStudy } from '../../../experiments/study/files/load-study.ts'
 import { changedSource, isMap } from '../../../experiments/study/text/place.ts'
 import { readStudy, type Study } from '../../../experiments/study/study.ts'
 import { StudyError } from '../../../experiments/study/text/study-error.ts'
-import { type StudyPath, type StudySource, StudyText } from '../../../experiments/study/text/text.ts'
+import type { StudyPath, StudySource } from '../../../experiments/study/text/text.ts'
 import type { CodeTest } from './code-test.ts'
 import { chosenVariant } from '../../../experiments/study/variants/overlay.ts'
-import { folderOfStudy } from '../../../experiments/study/files/saved-study.ts'
 
 /** Keys of a study that only concern the presentation and checking of its results; a test drops them. */
 const ofResults = ['charts', 'claims', 'lesson', 'measure']
@@ -35,11 +33,9 @@ export async function studyOfTest(test: CodeTest): Promise<Study> {
   let study: Study
   if (typeof system === 'string') {
     if (!existsSync(resolve(folder, system))) throw noFile(system, folder)
-    const { name, file } = findStudy(relative('.', resolve(folder, system)))
-    const text = readTextFile(file, 'study ')
-    const source = isModule(file) ? await readModule(file, text) : new StudyText(file, text)
+    const { name, source, library } = await openStudy(relative('.', resolve(folder, system)))
     const [chosen, set] = chosenVariant(source, test.set ?? {})
-    study = await readStudy(name, withOptions(chosen, { ...test, set }), onDisk(folderOfStudy(file)))
+    study = await readStudy(name, withOptions(chosen, { ...test, set }), library)
   } else {
     const files = Object.values(system).map((part) => mapOf(part)['code'])
     const missing = files.find(

@@ -5,6 +5,7 @@ import { stringify } from 'yaml'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { hasManifest, type Manifest, isOfVariant } from '../../../analysis/manifest.ts'
 import type { OwnFile } from '../workers/own-file.ts'
+import { pageContent } from '../workers/page-content.ts'
 import { baseOf, linkToView } from '../workers/view-link.ts'
 import { projectModels, registerModel } from '../../../experiments/inputs/user-model/register-model.ts'
 import { bundledStudies } from '../../../experiments/study/files/bundled.ts'
@@ -13,9 +14,7 @@ import { loadWholeStudy } from '../../../experiments/study/files/load-study.ts'
 import { isModule } from '../../../experiments/study/files/module.ts'
 import { isJson, linkTo, readLink, textInLink } from '../../../experiments/study/study-link.ts'
 import type { Study } from '../../../experiments/study/study.ts'
-import { changedSource, Place } from '../../../experiments/study/text/place.ts'
 import { linkWithoutCode } from '../../../experiments/study/text/shared-text.ts'
-import { withSettings } from '../../../experiments/study/text/with-settings.ts'
 import { valueForm } from '../../../models/framework/parameters/data/input-texts.ts'
 import { hasCode } from '../../../models/framework/model/description.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
@@ -30,8 +29,8 @@ import { formatQuantity } from '../../../models/framework/values/quantity.ts'
 import { isHidden, revealed } from '../../../experiments/inputs/hidden-values.ts'
 import { warn } from '../../../cli/terminal/terminal.ts'
 import { openResults } from '../../../cli/commands/results/open-results.ts'
-import { studyFileOf } from '../../../cli/commands/study/own-folder.ts'
-import { plainStudyOf, type ResolvedStudy } from '../../../experiments/study/resolved.ts'
+import { studyFileOf } from '../../../experiments/study/files/own-folder.ts'
+import type { ResolvedStudy } from '../../../experiments/study/resolved.ts'
 import type { ParameterValues, PlainValue } from '../../../models/framework/parameters/parameter.ts'
 import { carried, ownFiles, siteKey, withSites } from './own-files.ts'
 
@@ -98,15 +97,10 @@ async function findLinked(place: string): Promise<Shown> {
 async function ofStudy(study: ResolvedStudy): Promise<Shown> {
   const { file, description } = study
   const designs = study.variants.map((one) => one.study)
-  const plain = plainStudyOf(study)
   const withCode = designs.find(({ model }) => hasCode(model.system))
-  if (withCode !== undefined && plain === undefined)
-    throw new Error(
-      `The variants of ${file} have boxes of code, so the explorer shows one at a time. Choose it with ${commandLine(['--set', `variant=${withCode.source.variant}`])}`,
-    )
+  const { content, isEditable } = pageContent(study, withCode)
   const ofData = designs.flatMap(({ points }) => points.flatMap(Object.entries)).find(isOfDataFile)?.[0]
   if (ofData !== undefined) warn(`${readsNoData(ofData)} Sweep the study, and open its report.`)
-  const content = plain === undefined ? contentOfVariants(study) : withOpenSettings(plain.content)
   for (const key of functionsIn(content)) {
     const problem = `${file}: ${key} is a function, which cannot be passed to the explorer. Write it as an expression`
     // Without a filter or a metric, what the page does show is still right.
@@ -115,23 +109,11 @@ async function ofStudy(study: ResolvedStudy): Promise<Shown> {
     warn(`${problem}; until then the page ignores it.`)
   }
   const whole = withSites(content, designs[0]!.readText)
-  const isAsWritten =
-    (plain === undefined || 'system' in content) &&
-    !isModule(file) &&
-    !description.set &&
-    whole === JSON.stringify(content)
+  const isAsWritten = isEditable && !isModule(file) && !description.set && whole === JSON.stringify(content)
   // The page takes text for a study, and JSON for one setting of it.
   const text =
     isAsWritten && !isJson(readTextFile(file, 'study ')) ? readTextFile(file, 'study ') : stringify(JSON.parse(whole))
   return { place: linkWithoutCode(text), own: await ownFiles(designs, file), ...(withCode && { withCode }) }
-}
-
-/** The content with the values that `--set` gave to variables. The page needs them, and its links hide them again. */
-function withOpenSettings(content: Study['content']): Study['content'] {
-  const fixed = Object.entries(content.fix ?? {}).flatMap(([name, value]) =>
-    isHidden(value) ? [[name, revealed(value)] as const] : [],
-  )
-  return fixed.length === 0 ? content : { ...content, fix: { ...content.fix, ...Object.fromEntries(fixed) } }
 }
 
 /** The keys that have functions, which JSON would drop. */
@@ -139,17 +121,6 @@ function functionsIn(value: unknown, key = ''): string[] {
   if (typeof value === 'function') return [key]
   if (typeof value !== 'object' || value === null) return []
   return Object.entries(value).flatMap(([name, one]) => functionsIn(one, key === '' ? name : `${key}.${name}`))
-}
-
-/** The content with what `sweep --set` gave, which replaces the values of each variant too. */
-function contentOfVariants({ source, variants, description: { set = {} } }: ResolvedStudy): object {
-  const { '--seed': _, ...notShared } = set
-  const each = variants.map(({ name }) => {
-    const content = new Place(source).at('variants', name).value ?? {}
-    return [name, withSettings(changedSource(source, { content }), notShared).content]
-  })
-  const shared = withSettings(source, Object.fromEntries(Object.entries(set).filter(([name]) => name === '--seed')))
-  return { ...(shared.content as object), variants: Object.fromEntries(each) }
 }
 
 async function ofRun({ model, system, content, replication }: ShownRun): Promise<Shown> {

@@ -28,7 +28,7 @@ import { type Estimate, loadText } from '../calibrate/intervals.ts'
 import { noCapacityText } from '../../../experiments/study/calibrated.ts'
 import { right, table } from '../../../cli/terminal/table.ts'
 import { percent } from '../../../models/framework/values/numbers.ts'
-import { plainStudyOf } from '../../../experiments/study/resolved.ts'
+import { onlyDesignOf } from '../../../experiments/study/resolved.ts'
 
 export interface CalibrateOptions extends ThreadOptions, LogOptions {
   readonly measured: readonly string[]
@@ -69,11 +69,8 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
   checkOptions(name, options)
   const set = assignments(options.set)
   const read = new Set<string>()
-  const study = name === undefined ? undefined : plainStudyOf(await loadWholeStudy(name, {}, read))
-  if (name !== undefined && study === undefined)
-    throw new Error(
-      `${name} has variants, and measurements belong to one system. Calibrate a study of that system, then add the variants.`,
-    )
+  const refusal = `${name} has variants, and measurements belong to one system. Calibrate a study of that system, then add the variants.`
+  const study = name === undefined ? undefined : onlyDesignOf(await loadWholeStudy(name, {}, read), refusal)
   const logs = logsOf(study, options)
   const measurements = loadMeasurements(options.measured, '.', logs)
   requireRequestTimes(measurements, options.measured)

@@ -20,11 +20,19 @@ import { storedText } from '../../../../analysis/stored-text.ts'
 const allocationFile = 'allocation.json'
 
 /**
- * Writes how many replications each design point has got, so that they can be repeated without a clock, or a search.
- * Without an allocation, it deletes that of an earlier sweep.
+ * Writes how many replications each design point has got from a budget or a search, so that they can be repeated
+ * without either. Any other sweep deletes the file of an earlier sweep, unless it repeats an allocation.
+ * @param studies the variants of the sweep
  */
-export function writeAllocation(out: string, allocation: Readonly<Record<string, number>> | undefined): void {
-  writeOrDelete(join(out, allocationFile), allocation && `${toJson(allocation)}\n`)
+export function saveAllocation(
+  out: string,
+  studies: readonly AllocatedStudy[],
+  allocation: Readonly<Record<string, number>>,
+): void {
+  const file = join(out, allocationFile)
+  const isAllocated = studies.some((study) => (study.rules.budget ?? study.allocate) !== undefined)
+  if (isAllocated) writeOrDelete(file, `${toJson(allocation)}\n`)
+  else if (studies[0]!.allocation === undefined) writeOrDelete(file, undefined)
 }
 
 /** What a command may say about the number of replications. */

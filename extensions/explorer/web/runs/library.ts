@@ -1,12 +1,12 @@
 import type { PartKind } from '../../../../models/framework/systems/parts/part.ts'
 import { getOrInsert } from '../../../../models/framework/values/maps.ts'
 import type { Model } from '../../../../models/framework/model/definition.ts'
-import { studyOfObject, sourceOfObject } from '../../../../experiments/study/study-object.ts'
+import { sourceOfObject } from '../../../../experiments/study/study-object.ts'
 import { readStudy, type Study, type StudyLibrary } from '../../../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'
 import { noteFollowers } from '../words/followers.ts'
-import { chosenVariant } from '../../../../experiments/study/variants/overlay.ts'
-import { asResolved, type ResolvedStudy } from '../../../../experiments/study/resolved.ts'
+import { chosenVariant, refuseVariants } from '../../../../experiments/study/variants/overlay.ts'
+import type { ResolvedStudy } from '../../../../experiments/study/resolved.ts'
 import { resolveStudy } from '../../../../experiments/study/resolve.ts'
 
 /** Each bundled model, loaded when it is opened. */
@@ -70,14 +70,14 @@ const libraryWith = (partKinds = allKinds): StudyLibrary => ({
 })
 
 /** The latest studies by their content as JSON: several views of a page ask for the same. */
-const studies = new Map<string, Promise<Study>>()
+const studies = new Map<string, Promise<ResolvedStudy>>()
 const mostKept = 4
 
 /**
- * Reads the content of a study file.
+ * Reads the content of a study file, with all its variants.
  * @throws {StudyError} for the first problem
  */
-export function studyOf(content: Content): Promise<Study> {
+export function resolveContent(content: Content): Promise<ResolvedStudy> {
   // JSON has the same text for null and infinity.
   const key = JSON.stringify(content, (_, value) => (value === Infinity ? '.inf' : value))
   const study = getOrInsert(studies, key, () => readContent(content))
@@ -86,12 +86,18 @@ export function studyOf(content: Content): Promise<Study> {
   return study
 }
 
-async function readContent(content: Content): Promise<Study> {
-  const study = await studyOfObject(content, libraryWith(kindsIn(content))).catch(
-    // A message may name the kinds that the system does not have, or their presets.
-    () => studyOfObject(content, libraryWith()),
-  )
-  return noteFollowers(study)
+function readContent(content: Content): Promise<ResolvedStudy> {
+  const resolveWith = (kinds: Kinds): Promise<ResolvedStudy> =>
+    resolveStudy({ name: 'study', source: sourceOfObject(content), library: libraryWith(kinds) })
+  // A variant may have further kinds, and a message may name the kinds that the system lacks, or their presets.
+  return resolveWith(kindsIn(content)).catch(() => resolveWith(allKinds))
+}
+
+/** Like `resolveContent`, for the views that show one design. */
+export async function studyOf(content: Content): Promise<Study> {
+  refuseVariants(sourceOfObject(content))
+  const { variants } = await resolveContent(content)
+  return noteFollowers(variants[0]!.study)
 }
 
 /**
@@ -101,16 +107,6 @@ async function readContent(content: Content): Promise<Study> {
 export async function contentOfVariant(content: Content, variant: string): Promise<Content> {
   const [source] = chosenVariant(sourceOfObject(content), { variant })
   return (await readStudy('study', source, libraryWith())).content as Content
-}
-
-/**
- * Reads a study with all its variants.
- * @throws {StudyError} for the first problem
- */
-export async function resolveContent(content: Content): Promise<ResolvedStudy> {
-  // The page keeps the plain studies that it has read.
-  if (content['variants'] === undefined) return asResolved(await studyOf(content))
-  return resolveStudy({ name: 'study', source: sourceOfObject(content), library: libraryWith() })
 }
 
 /**

@@ -85,9 +85,12 @@ function toSweep(
   if (sweep === undefined) return {}
   try {
     const isOfFile = sweep === 'study'
-    if (!isOfFile || variants === undefined) return { wanted: { content: sweepContent(setting, sweep), isOfFile } }
-    const content = withChangedVariant(variants, changesIn(setting.content, given))
-    return { wanted: { content, variant: variants.name, isOfFile } }
+    const changes = changesIn(setting.content, given)
+    const varied = isOfFile ? [] : [sweep.x, sweep.by].flatMap((factor) => factor?.name ?? [])
+    const changed = [...changes.map(([name]) => name), ...varied]
+    if (!isOfFile || variants === undefined)
+      return { wanted: { content: sweepContent(setting, sweep), changed, isOfFile } }
+    return { wanted: { content: withChangedVariant(variants, changes), changed, variant: variants.name, isOfFile } }
   } catch (problem) {
     return { problem: (problem as Error).message }
   }

@@ -9,7 +9,7 @@ import type { Model } from '../../../../models/framework/model/definition.ts'
 import { withoutOtherPolicies } from '../setting/policies.ts'
 import { webWorkers } from '../runs/pool.ts'
 import type { Swept } from './published.ts'
-import { asSwept } from './whole-study.ts'
+import { asSwept, refuseMistakesOfSweep } from './whole-study.ts'
 import { resolveContent } from '../runs/library.ts'
 
 /** A sweep on the page, as far as it has come. */
@@ -40,6 +40,8 @@ const mostKept = 20
 /** A study to run, with or without variants. */
 export interface ToSweep {
   readonly content: Content
+  /** The parameters that the reader has set or varied, which stand for the options of the command line. */
+  readonly changed: readonly string[]
   /** The variant on the page. */
   readonly variant?: string | undefined
   /** Set for the sweep of the study file, whose default runs are lengthened as on the command line. */
@@ -47,7 +49,7 @@ export interface ToSweep {
 }
 
 async function sweep(
-  { content: given, variant, isOfFile = false }: ToSweep,
+  { content: given, changed, variant, isOfFile = false }: ToSweep,
   model: Model,
   signal: AbortSignal,
   update: (news: Partial<Sweeping>) => void,
@@ -55,6 +57,7 @@ async function sweep(
   const content = await withoutOtherPolicies(given, model)
   const whole = await resolveContent(content)
   if (signal.aborted) return
+  refuseMistakesOfSweep(whole, changed)
   const base = { content, ...asSwept(whole, variant) }
   const each = whole.variants.map(({ study }) => {
     const key = study.source.variant === undefined ? '' : JSON.stringify([study.content, study.description])

@@ -6,7 +6,8 @@ import type { PlainValue, StudyDescription } from '../../../../analysis/record.t
 import { levelOf } from '../../../../analysis/variants.ts'
 import { defaultCharts } from '../../../../experiments/study/schema/defaults.ts'
 import type { Study } from '../../../../experiments/study/study.ts'
-import { plainStudyOf, type ResolvedStudy } from '../../../../experiments/study/resolved.ts'
+import { refuseIdle, refuseMissingUnits } from '../../../../experiments/study/factors/stated-values.ts'
+import { mapVariants, plainStudyOf, type ResolvedStudy } from '../../../../experiments/study/resolved.ts'
 import { policyPathsIn } from '../../../../models/framework/model/policy/policy.ts'
 import type { Content } from '../catalogue.ts'
 import { resolveContent } from '../runs/library.ts'
@@ -43,6 +44,16 @@ export function withChangedVariant({ content, name }: Variants, changes: readonl
   const kept = Object.entries(variantFix).filter(([key]) => !replaced.some((start) => key.startsWith(start)))
   const fix = Object.fromEntries([...kept, ...changes])
   return { ...content, variants: { ...variants, [name]: { ...variants[name], fix } } }
+}
+
+/**
+ * The checks of `meanwhile sweep`, except that a fixed value may be without effect: the page accepts it, and says so at its field.
+ * @throws {StudyError} for a value that lacks its unit, or a factor without effect
+ */
+export function refuseMistakesOfSweep(whole: ResolvedStudy, changed: readonly string[]): void {
+  refuseMissingUnits(...whole.variants.map(({ study }) => study))
+  const withoutFix = mapVariants(whole, ({ study }) => ({ ...study, content: { ...study.content, fix: {} } }))
+  refuseIdle(withoutFix, changed)
 }
 
 /** What the charts need of a study. With variants, the setting is looked for in its own, and words come from all. */

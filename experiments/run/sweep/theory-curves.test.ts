@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { ChartSpec, StudyDescription } from '../../../analysis/record.ts'
 import { defineModel } from '../../../models/framework/model/definition.ts'
 import { integer, real } from '../../../models/framework/parameters/parameter.ts'
-import { theoryRows } from './findings.ts'
+import { theoryRows } from './theory-curves.ts'
 
 const model = defineModel({
   name: 'queueing/line',

@@ -13,8 +13,9 @@ import {
   savedStudyIn,
   savedStudyName,
   type StudyToSave,
-} from '../../../experiments/study/files/saved-study.ts'
-import { folderName } from '../../../experiments/study/variants/overlay.ts'
+} from './saved-study.ts'
+import type { SweepRequest } from './study-to-sweep.ts'
+import { folderName } from '../variants/overlay.ts'
 import { holdsResults } from '../../../analysis/own-files.ts'
 
 /** The words of a command line, as a shell takes them. */
@@ -51,18 +52,18 @@ export function ownFolder(
  * another study.
  * @throws Error when `out` has a study that differs in more than its extent, unless `fresh` may delete that
  */
-export function folderToSave(study: StudyToSave, { out, fresh = false }: { out?: string; fresh?: boolean }): string {
+export function folderToSave(study: StudyToSave, { out, fresh = false }: Pick<SweepRequest, 'out' | 'fresh'>): string {
   if (out === undefined) {
     const usual = join('results', ...study.name.split('/'))
     let folder = usual
     const isFree = (one: string): boolean =>
-      isVacant(one, study) || hasSameText(one, study.text) || isSavedIn(one, study, 'charts')
+      isVacant(one, study) || hasSameText(one, study.text) || isSavedIn(one, study.text, 'charts')
     for (let count = 2; !isFree(folder); count++) folder = `${usual}-${count}`
     checkFolder(folder, [originName])
     return folder
   }
   checkFolder(out, hasSameText(out, study.text) ? [originName] : [savedStudyName, originName])
-  if (fresh || isVacant(out, study) || hasSameText(out, study.text) || isSavedIn(out, study, 'extent')) return out
+  if (fresh || isVacant(out, study) || hasSameText(out, study.text) || isSavedIn(out, study.text, 'extent')) return out
   throw new Error(
     `The results folder "${out}" holds another study. Choose another folder with --out, or give --fresh to delete those results and their ${savedStudyName}.`,
   )
@@ -77,7 +78,7 @@ export function nameInPlace(file: string, out = dirname(file)): string | undefin
  * Whether a sweep has saved a study in a folder, and nobody has edited it since.
  * @param but in what the saved study may differ
  */
-export function isSavedIn(folder: string, { text }: StudyToSave, but: 'charts' | 'extent'): boolean {
+export function isSavedIn(folder: string, text: string, but: 'charts' | 'extent'): boolean {
   const essence = (one: string): string => {
     const { charts: _, ...content } = parse(one) as Content
     return JSON.stringify(but === 'charts' ? content : withoutExtent(content))
