@@ -97,17 +97,17 @@ const groups: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
-/** The modules of the engine that the framework of models does not use. Only a model that uses one of them loads them. */
+/** The modules of the engine that neither the framework nor a station uses. Only code that uses one loads them. */
 const engineExtras = [
   'engine/index.js',
-  'engine/monitor/{chrome-trace,level-with-gaps,p2-quantile,trace,weighted-tally}.js',
+  'engine/monitor/{level-with-gaps,p2-quantile,weighted-tally}.js',
   'engine/network/{index,conformance/*,shared/*}.js',
   'engine/network/{faults/failure-detector,packet/network,topology/explicit-routes}.js',
   'engine/network/fluid/{bottleneck-fair,cpu,disk,parallel-task}.js',
   'engine/network/transport/{datagrams,reliable,request-reply,tcp-connection}.js',
   'engine/process/{compare-clocks,local-clock}.js',
-  'engine/resource/{batch,container,deadlock,finish-heap,holding,locks,processor-sharing}.js',
-  'engine/resource/{customers,schedule-sum,seize,stint,store,store-requests}.js',
+  'engine/resource/{batch,container,deadlock,holding,locks}.js',
+  'engine/resource/{customers,schedule-sum,seize,store,store-requests}.js',
   'engine/time/logical-clocks.js',
 ]
 

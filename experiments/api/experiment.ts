@@ -22,8 +22,8 @@ import { eachAtOneDetail } from '../run/precision/one-detail.ts'
 import { runStudy } from '../run/sweep/run-study.ts'
 import { finishedRuns } from '../run/rows/repeat.ts'
 import { type MeasuredReader, Results, type ResultsContext } from './results.ts'
-import { asResolved, plainStudyOf, type ResolvedStudy } from '../study/resolved.ts'
-import { holding, sourceOfObject, studyOfObject, withNamedPolicies } from '../study/study-object.ts'
+import { plainStudyOf, type ResolvedStudy } from '../study/resolved.ts'
+import { sourceOfObject, withNamedPolicies } from '../study/study-object.ts'
 import type { Findings } from '../run/sweep/findings.ts'
 import { joinedFindings } from '../run/sweep/joined-findings.ts'
 import { checkCount, countLimits } from '../../models/framework/values/limits.ts'
@@ -144,19 +144,17 @@ export function modelsIn({ model, variants = {} }: WithModels): Model[] {
 
 /** Resolves a study that a program has made. */
 export async function resolveObject(study: WithModels, library: StudyLibrary): Promise<ResolvedStudy> {
-  if (study.variants === undefined) {
-    const model = study.model as string | Model | undefined
-    const withModel = typeof model === 'object' ? { ...library, ...holding(model, library.readText) } : library
-    return asResolved(await studyOfObject({ ...study, model }, withModel))
-  }
   // Two model objects may have one name, so each is looked up by its position.
   const models: unknown[] = modelsIn(study)
   const named = (keys: { readonly model?: unknown }): object =>
     models.includes(keys.model) ? { ...keys, model: String(models.indexOf(keys.model)) } : keys
-  const variants = Object.fromEntries(Object.entries(study.variants).map(([name, keys]) => [name, named(keys ?? {})]))
+  const variants = Object.entries(study.variants ?? {}).map(([name, keys]) => [name, named(keys ?? {})])
   const findModel: StudyLibrary['findModel'] = async (given) =>
     Number(given) in models ? { model: models[Number(given)] as Model } : library.findModel(given)
-  const [content, passed] = withNamedPolicies({ ...named(study), variants })
+  const [content, passed] = withNamedPolicies({
+    ...named(study),
+    ...(study.variants && { variants: Object.fromEntries(variants) }),
+  })
   return resolveStudy({ name: 'study', source: sourceOfObject(content), library: { ...library, findModel, passed } })
 }
 

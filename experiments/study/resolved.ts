@@ -43,6 +43,9 @@ export function onlyDesignOf(resolved: ResolvedStudy, refusal: string): Study {
   return plain
 }
 
+/** The variants whose answers by formula a report shows. Those of named variants are only in `formulas.csv`. */
+export const answeredVariants = (study: ResolvedStudy): Study[] => [plainStudyOf(study) ?? []].flat()
+
 /** A resolved study with the study of each variant replaced. */
 export function mapVariants<S extends Study>(
   resolved: ResolvedStudy,

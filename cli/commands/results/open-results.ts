@@ -36,10 +36,8 @@ export async function resultsFolder(given: string): Promise<string> {
   const { bundledStudies, findStudy } = await import('../../../experiments/study/files/bundled.ts')
   if (!/\.(ya?ml|[cm]?[jt]s)$/.test(given) && bundledStudies().every(({ name }) => name !== given)) return given
   const study = findStudy(given)
-  const folder = (await import('../../../experiments/study/files/own-folder.ts')).ownFolder(
-    study,
-    'Give the folder of its results instead.',
-  )
+  const { ownFolder } = await import('../../../experiments/study/files/own-folder.ts')
+  const folder = ownFolder(study, 'Give the folder of its results instead.')
   if (!existsSync(folder)) await refuseUnswept(study, folder, commandLine(['meanwhile', 'sweep', given]))
   await refuseIfEdited(given, folder)
   return folder

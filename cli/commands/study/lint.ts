@@ -41,7 +41,7 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
   const { studyToRun } = await import('../../../experiments/study/files/study-to-sweep.ts')
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
   const { measuredOfSweep } = await import('../../../experiments/run/sweep/measured-of-sweep.ts')
-  const { answeredVariants } = await import('../../../experiments/study/design/formulas.ts')
+  const { answeredVariants } = await import('../../../experiments/study/resolved.ts')
   const { findingLines, countFindings } = await import('../../terminal/findings.ts')
   const { answerLines, answersOf } = await import('../../terminal/formulas.ts')
   if (rules === true) {

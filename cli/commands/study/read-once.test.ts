@@ -56,7 +56,7 @@ it.each([
   expect(await countReadings(`sweep ${words} ${short}`.split(' '))).toBe(variants)
 })
 
-it.each(['rpc/retries', 'rpc/retries --vary loss=0,0.1'])(
+it.each(['rpc/retries', 'rpc/retries --vary requestLoss=0,0.1'])(
   'sweep %s with a scenario reads its study once',
   async (words) => {
     const scenario = '--set outageStart=5min outageLength=10s --plan --no-pilot'

@@ -3,7 +3,7 @@ import { many } from '../../../analysis/words.ts'
 import { aliases, membersOf } from '../../../experiments/study/design/two-level.ts'
 import { runCode } from '../../../experiments/run/store/code-hash.ts'
 import { idRuleOf } from '../../../experiments/run/store/id-rule.ts'
-import { Journal, otherResults } from '../../../experiments/run/store/journal.ts'
+import { identityOf, Journal, otherResults } from '../../../experiments/run/store/journal.ts'
 import { withStoredIds } from '../../../experiments/run/store/stored-ids.ts'
 import { lintVariant, openFindings } from '../../../experiments/checks/lint/lint.ts'
 import { pilotSpecs, runPilot } from '../../../experiments/run/executor/timed-pilot.ts'
@@ -50,20 +50,17 @@ export async function printPlans({ variants }: ResolvedStudy, out: string, optio
 /** What a sweep would do, in words: factors, points, runs, what is there already, its cost, and what lint finds. */
 export async function describePlan(asked: Study, out: string, options: PlanOptions): Promise<string> {
   const study = withStoredIds(asked, out)
-  const { description, model, question } = study
-  const { points } = study
+  const { description, model, question, points, rules } = study
   const runs = countRuns(planSettings(study), points)
   const measured = await measuredOfSweep(study, out)
   const { left, pilot } = runsToDo(study, out, runs)
   const { seed, warmUp, horizon, confidence } = description
   const until = horizon === Infinity ? 'until the model ends' : formatLevel(horizon, 's')
-  const { rules } = study
   const cut =
     rules.warmUp.rule === 'mser-5'
       ? `by MSER-5, at most ${percent(rules.warmUp.atMost, 6)} of the horizon`
       : formatLevel(warmUp, 's')
-  const identity = { study: study.name, model: description.model, set: description.set, real: description.real }
-  const refusal = options.fresh === true ? undefined : otherResults(out, identity)
+  const refusal = options.fresh === true ? undefined : otherResults(out, identityOf(description))
   const findings = openFindings(lintVariant(study, out))
   return [
     `${study.name}: ${description.title}`,

@@ -39,7 +39,7 @@ import { hasLevels } from '../../../analysis/chart/by-key.ts'
 import { asResolved } from '../../study/resolved.ts'
 import { controlHint } from './control-hint.ts'
 import { runWarnings } from './run-warnings.ts'
-import { type WriteOptions, writeResults } from './write-results.ts'
+import { type WriteOptions, writeResults, type WrittenResults } from './write-results.ts'
 
 export interface SweepOptions
   extends
@@ -53,7 +53,7 @@ export interface SweepOptions
   readonly sameCode?: boolean | undefined
 }
 
-export interface SweepResult extends Omit<StudyRuns, 'allocation'> {
+export interface SweepResult extends Omit<StudyRuns, 'allocation'>, WrittenResults {
   readonly out: string
   readonly description: StudyDescription
   readonly points: number
@@ -61,20 +61,12 @@ export interface SweepResult extends Omit<StudyRuns, 'allocation'> {
   readonly saved: number
   /** Present if only one shard was run. */
   readonly shard?: Shard
-  /** False after a stop or a shard. Any tables and charts are then from an earlier command. */
-  readonly complete: boolean
   /** Whether the user has stopped it. */
   readonly isStopped?: boolean | undefined
   /** Rows of summary.csv; empty when the sweep was stopped. */
   readonly summary: readonly SummaryRow[]
   /** The overloaded parts of a system; empty when the sweep was stopped. */
   readonly overloaded: readonly OverloadedPart[]
-  /** Warnings about irreproducible results and misleading charts. */
-  readonly warnings: readonly string[]
-  /** Whether there is a formulas.csv. */
-  readonly hasFormulas?: boolean
-  /** Whether the tables that this sweep replaced were kept. */
-  readonly keptPrevious?: boolean
   /** Why the runs are too short, or else what would give narrower intervals from them; absent if nothing is known. */
   readonly hint?: string | undefined
   /** @internal The hint, if it is about the length of the runs. */

@@ -22,7 +22,6 @@ import { keepPreviousTables } from '../store/previous-tables.ts'
 import { distributionsOf } from './distributions.ts'
 import type { Findings } from './findings.ts'
 import { saveNetworks } from './save-networks.ts'
-import type { SweepResult } from './sweep.ts'
 import { updatePaper } from './update-paper.ts'
 import { hasLevels } from '../../../analysis/chart/by-key.ts'
 import type { StudyOptions } from './run-study.ts'
@@ -53,11 +52,22 @@ interface FinishedSweep {
   readonly saveInputs?: () => void
 }
 
+export interface WrittenResults {
+  /** False after a stop or a shard. Any tables and charts are then from an earlier command. */
+  readonly complete: boolean
+  /** Warnings about irreproducible results and misleading charts. */
+  readonly warnings: readonly string[]
+  /** Whether there is a formulas.csv. */
+  readonly hasFormulas?: boolean
+  /** Whether the tables that this sweep replaced were kept. */
+  readonly keptPrevious?: boolean
+}
+
 /** Writes the tables, the manifest and the charts, and updates the papers that have the study. */
 export async function writeResults(
   { findings, studies, formulas, codeHash, saveInputs }: FinishedSweep,
   { out, command, automatic, signal, paper, earlierSummary }: WriteOptions,
-): Promise<Pick<SweepResult, 'complete' | 'keptPrevious' | 'hasFormulas' | 'warnings'>> {
+): Promise<WrittenResults> {
   const { description: study, runs, summary, theory, series } = findings
   const texts = { runs: runsText(study, runs), summary: summaryText(study, summary) }
   const keptPrevious = keepPreviousTables(out, texts)

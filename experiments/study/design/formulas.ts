@@ -4,8 +4,6 @@ import type { Values } from '../../../models/framework/model/load.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import type { Formulas, FormulaValue } from '../../../models/framework/solver/answer.ts'
 import { solveSystem } from '../../../models/framework/solver/solve.ts'
-import { plainStudyOf, type ResolvedStudy } from '../resolved.ts'
-import type { Study } from '../study.ts'
 import { hasFormulas } from './has-formulas.ts'
 import type { DesignPoint } from './plan.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
@@ -51,9 +49,6 @@ export function formulasAt(
   solved.set(parameters, { model, key, formulas })
   return formulas
 }
-
-/** The variants whose answers by formula a report shows. Those of named variants are only in `formulas.csv`. */
-export const answeredVariants = (study: ResolvedStudy): Study[] => [plainStudyOf(study) ?? []].flat()
 
 /** A value as it goes into a file: without the last digits, which depend on the order of a solver's arithmetic. */
 const stored = (value: number): number => toDigits(value, 12)

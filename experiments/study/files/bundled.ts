@@ -20,17 +20,10 @@ const anyExtension = /\.(ya?ml|m?[jt]s)$/i
 /** The studies that come with the package, in the order of their names. */
 export function bundledStudies(): StudyFile[] {
   if (!existsSync(studiesRoot)) return []
-  return filesBelow(studiesRoot)
+  return readdirSync(studiesRoot, { recursive: true, encoding: 'utf8' })
     .filter((path) => extension.test(path))
-    .map((path) => ({ name: path.replace(extension, ''), file: join(studiesRoot, path) }))
+    .map((path) => ({ name: path.replace(extension, '').replaceAll('\\', '/'), file: join(studiesRoot, path) }))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
-}
-
-/** Paths from a folder to the files in it and below, with forward slashes. */
-function filesBelow(folder: string, above = ''): string[] {
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
-    entry.isDirectory() ? filesBelow(`${folder}/${entry.name}`, `${above}${entry.name}/`) : [above + entry.name],
-  )
 }
 
 /**

@@ -40,7 +40,7 @@ export async function studyWithSystem(
 }
 
 /** Whether a study is meant: many a bundled one has the name of its model. */
-function isStudy(given: string): boolean {
+export function isStudy(given: string): boolean {
   if (/\.ya?ml$/i.test(given)) return true
   return !isBundled(given) && !projectModels().has(given) && bundledStudies().some(({ name }) => name === given)
 }

@@ -14,7 +14,6 @@ import {
   savedStudyName,
   type StudyToSave,
 } from './saved-study.ts'
-import type { SweepRequest } from './study-to-sweep.ts'
 import { folderName } from '../variants/overlay.ts'
 import { holdsResults } from '../../../analysis/own-files.ts'
 
@@ -47,12 +46,18 @@ export function ownFolder(
   throw new Error(`${folder} holds the results of ${other}, another study with the same name. ${remedy}`)
 }
 
+/** The options `--out` and `--fresh`. */
+export interface FolderChoice {
+  readonly out?: string | undefined
+  readonly fresh?: boolean | undefined
+}
+
 /**
  * The folder in which a study is saved with its results: `out`, or else `results/<name>`, with a number if that has
  * another study.
  * @throws Error when `out` has a study that differs in more than its extent, unless `fresh` may delete that
  */
-export function folderToSave(study: StudyToSave, { out, fresh = false }: Pick<SweepRequest, 'out' | 'fresh'>): string {
+export function folderToSave(study: StudyToSave, { out, fresh = false }: FolderChoice): string {
   if (out === undefined) {
     const usual = join('results', ...study.name.split('/'))
     let folder = usual

@@ -8,7 +8,6 @@ import { omit } from '../../../models/framework/values/maps.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
 import { NotAModel, projectModels, registerModel } from '../../inputs/user-model/register-model.ts'
 import { completedChart } from '../charts/automatic.ts'
-import { refuseMistakesOfStudy } from '../factors/stated-values.ts'
 import { writtenLevels } from '../factors/written-levels.ts'
 import { chartsShapeModel } from '../fields.ts'
 import { type OpenedStudy, resolveStudy, withSource } from '../resolve.ts'
@@ -24,11 +23,28 @@ import { chosenVariant, hasVariants, variantNames } from '../variants/overlay.ts
 import { onDisk } from './library.ts'
 import { openModel, openStudy } from './load-study.ts'
 import { isModule } from './module.ts'
-import { folderToSave, isSavedIn, nameInPlace, siblingsOf } from './own-folder.ts'
-import { folderOfStudy, savedStudyName } from './saved-study.ts'
-import { isVaried, parameterNames, type StudyToSweep, type SweepRequest } from './study-to-sweep.ts'
+import { type FolderChoice, folderToSave, isSavedIn, nameInPlace, siblingsOf } from './own-folder.ts'
+import { folderOfStudy, savedStudyName, type StudyToSave } from './saved-study.ts'
 
 type Content = Readonly<Record<string, unknown>>
+
+/** The options of a command that change a study or its results folder. */
+export interface SweepRequest extends FolderChoice {
+  readonly set: Settings
+  /** The levels of each factor, as they were typed. Absent for a command that never saves a study. */
+  readonly vary?: Settings
+  readonly metrics?: readonly string[] | undefined
+}
+
+export interface VariedStudy extends ResolvedStudy {
+  /** The results folder, where `toSave` belongs. */
+  readonly out: string
+  readonly toSave: StudyToSave
+  /** The folders of earlier sweeps that may have some of its runs. */
+  readonly reuse: readonly string[]
+  /** Present if its charts are automatic: the text of the study with only the charts of these ids. */
+  readonly textWithCharts?: (ids: readonly string[]) => string
+}
 
 /** Keys that hold only for the original design points. */
 const originalKeys = ['claims', 'lesson', 'opening']
@@ -45,8 +61,8 @@ export async function variedStudy(
   target: string,
   request: SweepRequest,
   read?: FilesRead,
-): Promise<StudyToSweep | undefined> {
-  const { set, vary = {}, metrics } = request
+): Promise<VariedStudy | undefined> {
+  const { vary = {}, metrics } = request
   const factors = Object.keys(vary)
   const base = await baseOf(target, factors.length > 0, read)
   const { folder } = base
@@ -58,7 +74,7 @@ export async function variedStudy(
   // With the options that made it, or with more levels or replications, a saved study goes on in its own folder.
   const savedName = nameInPlace(target, request.out)
   const goesOn = savedName !== undefined && isSavedIn(dirname(target), textOf(chartless), 'extent')
-  if (!goesOn && !isVaried(request)) return undefined
+  if (!goesOn && factors.length === 0 && metrics === undefined) return undefined
   const suffix = (factors.length > 0 ? ['by', ...factors] : (metrics ?? [])).join('-').replaceAll(/[^\w-]+/g, '-')
   const name = goesOn ? savedName : `${base.name}-${suffix.slice(0, 80)}`
 
@@ -66,7 +82,6 @@ export async function variedStudy(
   const toSave = { name, folder, text: textOf(content) }
   const out = goesOn ? dirname(target) : folderToSave(toSave, request)
   const study = await withSource(resolved, new StudyText(join(out, savedStudyName), toSave.text))
-  refuseMistakesOfStudy(study, [...parameterNames(set), ...factors])
   const reuse = request.fresh === true ? [] : siblingsOf(toSave, out)
   if (automatic === undefined) return { ...study, out, reuse, toSave }
   const textWithCharts = (ids: readonly string[]): string =>

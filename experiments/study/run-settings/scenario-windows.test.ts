@@ -185,7 +185,7 @@ describe('a default run', () => {
 it('draws the latency and the throughput of a scenario over time in a one-line sweep', async () => {
   const chartsAt = async (arrivalRate: string): Promise<string[]> => {
     const variation = { vary: { poolSize: '1,2' }, set: { arrivalRate }, metrics: undefined }
-    return (await variedStudy('servers/organisation', variation))!.toSave!.text.match(/[\w-]+-over-time/g) ?? []
+    return (await variedStudy('servers/organisation', variation))!.toSave.text.match(/[\w-]+-over-time/g) ?? []
   }
   expect(await chartsAt(spike)).toEqual(['meanLatency-over-time', 'throughput-over-time'])
   expect(await chartsAt('50/s')).toEqual([])

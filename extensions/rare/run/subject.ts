@@ -1,10 +1,8 @@
 import type { Settings } from '../../../analysis/command-line.ts'
-import { isBundled } from '../../../models/framework/catalogue/registry.ts'
-import { NotAModel, projectModels } from '../../../experiments/inputs/user-model/register-model.ts'
-import { bundledStudies } from '../../../experiments/study/files/bundled.ts'
+import { NotAModel } from '../../../experiments/inputs/user-model/register-model.ts'
 import { onDisk } from '../../../experiments/study/files/library.ts'
 import { loadChosen } from '../../../experiments/study/files/load-study.ts'
-import { singleRun } from '../../../experiments/study/files/named-model.ts'
+import { isStudy, singleRun } from '../../../experiments/study/files/named-model.ts'
 import type { PlannedStudy } from '../../../experiments/study/planned.ts'
 import type { SingleRunStudy } from '../../../experiments/study/run-settings/single-run.ts'
 import { readStudy, type Study } from '../../../experiments/study/study.ts'
@@ -20,17 +18,15 @@ export interface RareSubject extends PlannedStudy, Partial<Pick<Study, 'content'
 /**
  * Loads a study by its path or bundled name, or a model by its name or path.
  * @param set values of parameters; one that the study varies is no factor then
- * @param isStudy whether a name that a model and a study share means the study
+ * @param meansStudy whether a name that a model and a study share means the study
  * @throws when there is neither, or a setting cannot be used
  */
 export async function loadSubject(
   given: string,
   set: Settings,
-  isStudy = false,
+  meansStudy = false,
 ): Promise<Study | (RareSubject & SingleRunStudy)> {
-  const isModel = isBundled(given) || projectModels().has(given)
-  if (isStudy || /\.ya?ml$/i.test(given) || (!isModel && bundledStudies().some(({ name }) => name === given)))
-    return await pinned(...(await loadChosen(given, set)))
+  if (meansStudy || isStudy(given)) return await pinned(...(await loadChosen(given, set)))
   try {
     const study = await singleRun(given, { parameters: set })
     return { ...study, name: study.model.name }
