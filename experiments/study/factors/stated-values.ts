@@ -42,9 +42,10 @@ function isMistake({ name, isDefault, cause, trait }: Idle, options: readonly st
 /**
  * A value may be for any design point, in any variant.
  * @param options names that the command line gives
+ * @param only the parameters to check; default: all
  * @throws {StudyError} if one has no effect at all of them
  */
-export function refuseIdle(whole: ResolvedStudy, options: readonly string[] = []): void {
+export function refuseIdle(whole: ResolvedStudy, options: readonly string[] = [], only?: readonly string[]): void {
   const each = whole.variants.map(({ study }) => {
     const stated = statedIn(study)
     return { study, idle: idleSettings(study.model, study.points, (name) => stated.includes(name)) }
@@ -57,6 +58,7 @@ export function refuseIdle(whole: ResolvedStudy, options: readonly string[] = []
   refuse(
     each.flatMap(({ study, idle }) =>
       idle
+        .filter(({ name }) => only?.includes(name) ?? true)
         .filter((one) => isMistake(one, options) && !mattersElsewhere(one.name, study.points[0]!))
         .map(({ name, text }) => study.source.error(pathOf(study, name), text, 'key')),
     ),

@@ -7,7 +7,7 @@ import { levelOf } from '../../../../analysis/variants.ts'
 import { defaultCharts } from '../../../../experiments/study/schema/defaults.ts'
 import type { Study } from '../../../../experiments/study/study.ts'
 import { refuseIdle, refuseMissingUnits } from '../../../../experiments/study/factors/stated-values.ts'
-import { mapVariants, plainStudyOf, type ResolvedStudy } from '../../../../experiments/study/resolved.ts'
+import { plainStudyOf, type ResolvedStudy } from '../../../../experiments/study/resolved.ts'
 import { policyPathsIn } from '../../../../models/framework/model/policy/policy.ts'
 import type { Content } from '../catalogue.ts'
 import { resolveContent } from '../runs/library.ts'
@@ -52,8 +52,8 @@ export function withChangedVariant({ content, name }: Variants, changes: readonl
  */
 export function refuseMistakesOfSweep(whole: ResolvedStudy, changed: readonly string[]): void {
   refuseMissingUnits(...whole.variants.map(({ study }) => study))
-  const withoutFix = mapVariants(whole, ({ study }) => ({ ...study, content: { ...study.content, fix: {} } }))
-  refuseIdle(withoutFix, changed)
+  const factors = whole.description.factors.map(({ name }) => name)
+  refuseIdle(whole, changed, factors)
 }
 
 /** What the charts need of a study. With variants, the setting is looked for in its own, and words come from all. */
