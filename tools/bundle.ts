@@ -4,14 +4,13 @@
  * class, for the command, its workers and the user's models. Why: docs/decisions/0006-bundle.md.
  * @module
  */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { builtinModules } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { transform } from 'esbuild'
 import { build, type ChunkingContext, type ModuleInfo, type OutputChunk, type Plugin } from 'rolldown'
 import { esmExternalRequirePlugin } from 'rolldown/plugins'
-import { globSync } from 'tinyglobby'
 import { buildRoot, distRoot, packageRoot } from '../models/framework/package-root.ts'
 
 interface Manifest {
@@ -145,7 +144,9 @@ function entries(): string[] {
     .flatMap((paths) => Object.values(paths))
     .filter((path) => path.endsWith('.js') && !path.includes('*'))
     .map((path) => path.replace('./dist/', ''))
-  return globSync([...exported, ...programs], { cwd: buildRoot }).sort()
+  return globSync([...exported, ...programs], { cwd: buildRoot })
+    .map((path) => path.replaceAll('\\', '/'))
+    .sort()
 }
 
 const isOfBench = (id: string): boolean => id.startsWith(join(buildRoot, 'bench'))
