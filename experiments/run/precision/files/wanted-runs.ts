@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { RunRecord } from '../../../../analysis/record.ts'
-import type { RunSpec } from '../../../study/design/plan.ts'
+import { planSettings, pointsOf, type RunSpec } from '../../../study/design/plan.ts'
 import type { ResolvedStudy } from '../../../study/resolved.ts'
 import { Journal } from '../../store/journal.ts'
 import { withStoredIds } from '../../store/stored-ids.ts'
-import { seriesSpecs } from '../pilot-runs.ts'
+import { pilotSpecs } from '../pilot-runs.ts'
 import { computedOf, withComputed } from '../../../study/metrics/derived-metrics.ts'
 import { AtOneDetail } from '../one-detail.ts'
 import { samplerOf } from '../sampler.ts'
@@ -33,8 +33,10 @@ export function hasOtherSeries(whole: ResolvedStudy, folder: string): boolean {
     const own = join(folder, variant.folder)
     const { series } = variant.study.rules
     if (series === undefined || !existsSync(join(own, 'series.csv'))) return false
+    // The series of runs that end by themselves have a horizon that only a run can tell.
+    if (variant.study.description.horizon === Infinity) return false
     const study = withStoredIds(variant.study, own)
     const saved = Journal.savedIds(own, undefined, idRuleOf(study))
-    return saved.size > 0 && !seriesSpecs(study, series).some(({ id }) => saved.has(id))
+    return saved.size > 0 && !pilotSpecs(planSettings(study), pointsOf(study), series).some(({ id }) => saved.has(id))
   })
 }
