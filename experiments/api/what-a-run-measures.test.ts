@@ -279,7 +279,7 @@ it.each(['uplink-share', 'max-min'])(
       build: (...args: Parameters<typeof bitTorrent.build>) => (read = bitTorrent.build(...args)) as never,
     }
     const plain = simulateRun(bitTorrent as never, run)
-    const watched = simulateRun(model as never, run, { trace: () => void read?.() })
+    const watched = simulateRun(model as never, run, { trace: { event: () => void read?.() } })
     expect([watched.events, watched.fingerprint]).toEqual([plain.events, plain.fingerprint])
     expect(watched.responses['uploadUse']).toBeCloseTo(plain.responses['uploadUse']!, 9)
   },

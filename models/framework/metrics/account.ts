@@ -284,7 +284,8 @@ export class RequestAccount {
     const { fixedRate, count: succeeded } = this.succeeded
     if (fixedRate !== undefined) return (fixedRate * count) / succeeded || 0
     const time = (this.options.drains ? this.latest : this.sim.now) - this.start.time
-    return time > 0 ? count / time : undefined
+    if (time > 0) return count / time
+    return count === 0 && this.sim.now > this.start.time ? 0 : undefined
   }
 
   /** @internal */
@@ -343,7 +344,15 @@ export class RequestAccount {
       hung,
       overdue: unfinished || this.olderThanWarmUp(lostAge) || this.heldUp(lostAge, hasScript),
       longest: Math.max(this.slowest, oldest),
-      edges: { ended: this.ended.count, oldest, isCarried: this.isCarried(), total, metrics, ofMessages },
+      edges: {
+        ended: this.ended.count,
+        open: [this.start.open, this.open],
+        oldest,
+        isCarried: this.isCarried(),
+        total,
+        metrics,
+        ofMessages,
+      },
     }
   }
 

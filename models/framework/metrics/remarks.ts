@@ -28,6 +28,8 @@ export interface Account {
   readonly edges?: {
     /** Requests that ended in between. */
     readonly ended: number
+    /** The requests that were open at the start, and those at the end. */
+    readonly open: readonly [number, number]
     /** The age of the oldest open request, s. */
     readonly oldest: number
     /** Whether requests from the warm-up bias the times if the run has ended by itself. */
@@ -44,8 +46,8 @@ interface Measured {
   readonly warmUp: number
   readonly horizon: number
   readonly endedByItself: boolean
-  /** The waits in progress at its start, if a cycle leaves them to the next. */
-  readonly carried?: readonly Censored[]
+  /** Present in a periodic run, whose cycles leave their backlog to the next: the waits in progress at its start. */
+  readonly carried?: readonly Censored[] | undefined
 }
 
 /**
@@ -65,7 +67,13 @@ export function remarksOn(
   measured: Measured = { warmUp: 0, horizon: sim.now, endedByItself: false },
 ): Remark[] {
   const report = sim.inspect()
-  const censored = report.censored.filter((queue) => !isCarried(queue, measured.carried))
+  const { carried } = measured
+  const waitedBefore = (name: string): number => carried?.find(({ statistic }) => statistic === name)?.waiting ?? 0
+  const censored = report.censored.filter(
+    ({ statistic, waiting, observed }) => !recurs(waiting, waitedBefore(statistic), observed),
+  )
+  const isOverdue = ({ overdue, edges }: Account): boolean =>
+    overdue > 0 && !(carried && edges && recurs(edges.open[1], edges.open[0], 0))
   const waitRemarks = remarksOnWaits?.(censored) ?? notableQueues(censored, sim.monitors).map(stillWaits)
   const waits = waitRemarks.map((remark) => withSpared(remark, report.censored, accounts))
   // A backlog says more than the requests that wait for it.
@@ -77,7 +85,7 @@ export function remarksOn(
     return spares.length === 0 ? remark : { ...remark, spares }
   }
   const edgeRemarks = accounts.flatMap((account) => [
-    ...(account.overdue > 0 && !isExplained(account) ? [stillOpen(account, measured)] : []),
+    ...(isOverdue(account) && !isExplained(account) ? [stillOpen(account, measured)] : []),
     ...(measured.endedByItself && account.edges?.isCarried ? [carriedOver(account)] : []),
   ])
   return [
@@ -89,12 +97,12 @@ export function remarksOn(
   ]
 }
 
-/** Whether a queue is as long as it was a whole number of cycles ago, within three standard deviations of two Poisson counts. */
-function isCarried(now: Censored, carried: readonly Censored[] = []): boolean {
-  const before = carried.find(({ statistic }) => statistic === now.statistic)?.waiting
-  if (before === undefined) return false
-  return !waitsMatter({ ...now, waiting: now.waiting - before - 3 * Math.sqrt(now.waiting + before) })
-}
+/**
+ * Whether a backlog is as long as it was a whole number of cycles ago, within three standard deviations of two Poisson counts.
+ * @param ended the jobs that have ended in between
+ */
+const recurs = (now: number, before: number, ended: number): boolean =>
+  before > 0 && now - before - 3 * Math.sqrt(now + before) <= censoredFraction * ended
 
 /** With less success than this, clients may escape a backlog only by giving up on it. */
 const leastSuccess = 0.95

@@ -4,9 +4,10 @@
  * - At definition: `known-keys.ts` finds misspelt keys. `with-network.ts` adds a network's parameters and metrics, and
  *   `with-policies.ts` a user's policies (`policy/`). `claims/` has the results that a model must reproduce.
  *   `copied.ts` withholds what a changed copy has inherited, and `seen-backlog.ts` an overload that the run contradicts.
- * - Before a run: `resolve.ts` completes and checks the parameters, `plan.ts` chooses the length, and
+ * - Before a run: `resolve.ts` completes and checks the parameters, `plan.ts` chooses its kind and window, and
  *   `run.ts` is the run as plain data.
- * - The run: `simulate.ts` executes it. `spectator.ts` has what a model shows to an observer, such as the explorer.
+ * - The run: `simulate.ts` builds it and warms it up, and the driver of its kind (`drivers.ts`) measures it.
+ *   `spectator.ts` has what a model shows to an observer, such as the explorer.
  * - After it: `responses.ts` checks what the model returned, `laws.ts` tests operational laws such as Little's,
  *   `audit.ts` compares counts with contents, and `trials.ts` counts the independent observations.
  *

@@ -31,7 +31,7 @@ export const drivers: Record<RunKind, (running: Running) => Stretch<Measured>> =
  * Measures the work that ends in the window. What was open at its start stands in for what is open at its end.
  * @param carried the waits at the start, where a cycle leaves a backlog to the next
  */
-function* runWindow(running: Running, carried: readonly Censored[] = []): Stretch<Measured> {
+function* runWindow(running: Running, carried?: readonly Censored[]): Stretch<Measured> {
   const { model, sim, p, plan, run } = running
   const { laws = {} } = model
   const { warmUp, horizon } = plan

@@ -76,7 +76,7 @@ export function readResponses(
   running: Running,
   stop: StopReason,
   isScripted = false,
-  carried: readonly Censored[] = [],
+  carried?: readonly Censored[],
 ): Reading {
   const { model, sim, p, plan, queues } = running
   const accounts = closeAccounts(sim, isScripted)

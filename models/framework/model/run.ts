@@ -37,7 +37,7 @@ export interface RunOfStudy extends Run {
   readonly percentiles?: readonly FurtherPercentile[]
   /** Whether the result has the `courses` of the metrics. */
   readonly notesCourses?: boolean
-  /** Present if the window is measured as it is, with no test for a steady state: see `terminating.ts`. */
+  /** Present if the window is measured as it is, with no test for a steady state: see `scenario-run.ts`. */
   readonly terminating?: true
   /** The coarsest values that parameters at `auto` may take. */
   readonly leastDetail?: Detail

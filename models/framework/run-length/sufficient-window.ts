@@ -7,7 +7,8 @@
  * so no sufficient length.
  *
  * The other thresholds behind run lengths and flags are in these files:
- * - `model/plan.ts`: how far a default run is extended for its time scales, and for its `scenario.ts`.
+ * - `model/steady-window.ts`, `model/plan.ts`: how far a default run is extended for its time scales and its scenario.
+ * - `model/follow.ts`: when the open work of a scenario is given up.
  * - `systems/capacity/time-scales.ts`, and the files named `pace.ts`: the time scales of systems and main models.
  * - `metrics/account.ts`: when open requests make an estimate `CENSORED`.
  * - `model/trials.ts`: the independent trials behind the bound for an event that never occurred.
