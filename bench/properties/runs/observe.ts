@@ -37,7 +37,11 @@ export interface Additions {
 }
 
 /** The first replication of a study, in the window that the study chooses. */
-export async function runOnce(study: Study, seed: string, { account, timer, readsEvery }: Additions = {}): Promise<Seen> {
+export async function runOnce(
+  study: Study,
+  seed: string,
+  { account, timer, readsEvery }: Additions = {},
+): Promise<Seen> {
   const planned = await studyOfObject({ ...study, run: { seed } } as Study, onDisk('.'))
   const run = replicationOf(planned, 0)
   let requests: Pick<Seen, 'began' | 'ended'> = { began: [], ended: [] }
@@ -97,7 +101,14 @@ async function answersOf(study: Study, seed: string, replications: number): Prom
   const failed = runs.find(({ error }) => error !== undefined)
   if (failed !== undefined) throw new Error(failed.error)
   const rows = summary.filter(({ method, flags }) => method !== 'theory' && !hasFlag(flags, ...flagsWith('bias')))
-  console.error('F', rows.length, summary.filter((r) => r.method !== 'theory' && !rows.includes(r)).map((r) => r.flags.join('+').replace(/=[^+]*/g, '')).join(' ')) // TMP
+  console.error(
+    'F',
+    rows.length,
+    summary
+      .filter((r) => r.method !== 'theory' && !rows.includes(r))
+      .map((r) => r.flags.join('+').replace(/=[^+]*/g, ''))
+      .join(' '),
+  ) // TMP
   return new Map(rows.map((row) => [row.metric, row]))
 }
 

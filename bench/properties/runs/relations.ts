@@ -25,8 +25,8 @@ const share = 0.02
 const gap = (_: string, a: number, b: number): number =>
   Math.abs(a - b) - share * Math.max(Math.abs(a), Math.abs(b)) - rounding.value
 
-/** These describe one instant, or are totals and extremes, which grow with the window. */
-const ofWindow = /(^|\.)(unfinished|recovery|completed|aborted|lastDownload|maxServed)$/
+/** These describe an instant or a stated slice of the run, or are totals and extremes, which grow with the window. */
+const ofWindow = /(^|\.)(unfinished|recovery|sliceRequests|sliceGoodput|completed|aborted|lastDownload|maxServed)$/
 const answersIn = ({ responses }: Seen): string[] => Object.keys(responses).filter((name) => !ofWindow.test(name))
 
 function exactly(a: Seen, b: Seen, metrics: readonly string[]): string[] {
@@ -43,8 +43,7 @@ const isLongRun = ({ load, fault }: Setting): boolean =>
 
 const phase: Relation = {
   statement: 'the phase of a repeating load or fault changes no answer',
-  hasSetting: (setting) =>
-    isLongRun(setting) && (setting.load === 'cycle' || setting.fault !== undefined),
+  hasSetting: (setting) => isLongRun(setting) && (setting.load === 'cycle' || setting.fault !== undefined),
   async breaches({ study, seed }) {
     const last = study({ phase: 0.85 })
     return await beyondChance([study(), last], seed, answersIn(await runOnce(last, seed)), gap)
@@ -174,7 +173,10 @@ const capacity: Relation = {
     // One run may draw short service times.
     const suspects = responses[subject.throughput ?? '']! > most ? [subject.throughput!] : []
     const ofThroughput = await beyondChance([plain], seed, suspects, (_, throughput) => throughput - (1 + share) * most)
-    return [...overfull.map((name) => `${name} is ${responses[name]}`), ...ofThroughput.map((text) => `${text} > ${most}`)]
+    return [
+      ...overfull.map((name) => `${name} is ${responses[name]}`),
+      ...ofThroughput.map((text) => `${text} > ${most}`),
+    ]
   },
 }
 

@@ -95,7 +95,11 @@ export interface Subject {
 }
 
 /** @param file where a log is written, without its extension */
-export function studyOf({ study, timeScale = 1 }: Subject, setting: Setting, file: [folder: string, name: string]): Study {
+export function studyOf(
+  { study, timeScale = 1 }: Subject,
+  setting: Setting,
+  file: [folder: string, name: string],
+): Study {
   const { load, phase, requestsPerVisit, think, fault, works } = setting
   const span = setting.span * timeScale
   const visits = rate / requestsPerVisit / timeScale
@@ -172,7 +176,12 @@ const chord: Subject = {
   isPeerToPeer: true,
   accepts: fitsPeers,
   study({ load, delay = 0, isVariant, fault }, { arrivalRate, work, faultsAt }) {
-    const churn = { protocol: 'running', lifetime: 'exponential(600s)', downtime: 'exponential(60s)', lookupInterval: 4 }
+    const churn = {
+      protocol: 'running',
+      lifetime: 'exponential(600s)',
+      downtime: 'exponential(60s)',
+      lookupInterval: 4,
+    }
     const lookups = load === 'constant' && isVariant ? churn : { arrivalRate }
     const ring = { nodes: 8, keys: 80, successors: 3, ...(load === 'constant' && { lookups: 400 }) }
     const fix = { ...ring, ...lookups, ...(!fault && { latency: delay || work }) }
@@ -186,9 +195,12 @@ const swarm: Subject = {
   account: 'leechers',
   isPeerToPeer: true,
   timeScale: 200,
-  accepts: fitsPeers,
+  // Without a seed, an endless load leaves thousands of peers that keep asking the tracker: 10 s of CPU time for a run.
+  accepts: (setting) =>
+    fitsPeers(setting) && (stops(setting) || !setting.isVariant || setting.fault?.lasts !== 'for ever'),
   study({ load, work, servers, isVariant, arrivals }, { arrivalRate, faultsAt }) {
-    const crowd = load === 'batch' && isVariant ? { leechers: arrivals.length / 4 } : { arrivals: 'poisson', arrivalRate }
+    const crowd =
+      load === 'batch' && isVariant ? { leechers: arrivals.length / 4 } : { arrivals: 'poisson', arrivalRate }
     const file = { fileSize: 1e6, pieces: 4, transferUnit: 'piece', seedUpload: (8e6 * servers) / (200 * work) }
     const ofSwarm = { chokeInterval: 300, trackerList: 3, minNeighbours: 2, maxNeighbours: 4 }
     const fix = { ...crowd, ...file, ...(isVariant ? ofSwarm : { distribution: 'client-server' }) }
@@ -228,7 +240,7 @@ const messages: Subject = {
   throughput: 'queue.done',
   utilisation: 'web.utilisation',
   study(setting, written) {
-    const queue = { part: 'queue', consumers: setting.servers, ...(setting.isVariant && { deliveries: 2 }) }
+    const queue = { part: 'queue', consumers: setting.servers, pause: 60, ...(setting.isVariant && { deliveries: 2 }) }
     return systemWith(setting, written, 'queue', { queue: { ...queue, calls: 'web' } })
   },
 }

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
-import { simulate } from '../../../models/framework/model/simulate.ts'
+import { caught } from '../../../models/framework/values/value-problem.ts'
 import { rounded } from '../../../models/framework/run-length/sufficient-window.ts'
 import {
   countRuns,
@@ -13,6 +13,7 @@ import {
 } from '../../study/design/plan.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import type { SeriesRule } from '../../study/run-settings/series-runs.ts'
+import { runSpec } from '../executor/run-spec.ts'
 import { runId } from '../../study/design/run-id.ts'
 
 /** Pilot replications of each design point: enough to average the noise of one out. */
@@ -49,21 +50,27 @@ export function pilotSpecs(
 /** The ends of the replications differ, so a series lasts this many times as long as the first. */
 const endMargin = 1.25
 
-/** The runs of the time series of a study. Where a run ends by itself, the first is simulated here to find their horizon. */
-export function seriesSpecs(study: PlannedStudy, rule: SeriesRule): RunSpec[] {
+/** The runs of the time series of a study. Where runs end by themselves, the first is repeated here to find a horizon. */
+export async function specsOfSeries(study: PlannedStudy, rule: SeriesRule): Promise<RunSpec[]> {
   const settings = planSettings(study)
   const points = pointsOf(study)
   countRuns(rule, points)
-  return points.flatMap((point) => {
+  const specs: RunSpec[][] = []
+  for (const point of points) {
     const first = specOf(settings, point, 0)
-    const horizon = first.horizon < Infinity ? first.horizon : rounded(endMargin * endOf(study.model, first), 1)
-    return pilotSpecs({ ...settings, horizon, windows: {} }, [point], rule)
-  })
+    const horizon = first.horizon < Infinity ? first.horizon : rounded(endMargin * (await endOf(study.model, first)), 1)
+    specs.push(pilotSpecs({ ...settings, horizon, windows: {} }, [point], rule))
+  }
+  return specs.flat()
 }
 
-/** When a run ends, s; 1 if it takes no time. */
-function endOf(model: Model, run: RunSpec): number {
+/** When a run ends or fails, s; 1 if it takes no time. */
+async function endOf(model: Model, run: RunSpec): Promise<number> {
   let sim: Simulation | undefined
-  simulate(model, run, { begins: (begun) => (sim = begun) })
-  return sim!.now || 1
+  const simulate = (): unknown =>
+    caught(Error, () => runSpec(model, run, undefined, { begins: (begun) => (sim = begun) }))
+  await model.prepare?.()
+  // The promises of the user's code can be settled only from a task of the event loop.
+  await new Promise((resolve) => setTimeout(() => resolve(simulate())))
+  return sim?.now || 1
 }

@@ -92,10 +92,20 @@ describe('a study with time series', () => {
     expect(existsSync(join(root, 'implied', 'charts', 'queue.svg'))).toBe(true)
   })
 
-  it('refuses runs that end by themselves', async () => {
-    const endless = text(', series: { intervals: 6 }').replace('horizon: 60', 'horizon: Infinity')
-    await expect(parseStudy({ name: 'queue', file: 'queue.yaml' }, endless)).rejects.toThrow(
-      'A time series needs runs with',
-    )
+  it('follows a model that ends by itself until it has ended', async () => {
+    const chord = `
+model: p2p/chord
+title: Lookups over time
+fix: { nodes: 8, lookups: 400, arrivalRate: 100/s }
+run: { replications: 3, series: { intervals: 10 } }
+measure: [throughput]
+`
+    const out = join(root, 'chord')
+    const study = await parseStudy({ name: 'chord', file: 'chord.yaml' }, chord)
+    await sweep(study, { out, executor: serialExecutor(), command: 'test' })
+    const rows = readSeries(join(out, 'series.csv')).filter(({ replication }) => replication === 0)
+    // 400 lookups at 100/s take 4 s, with a standard deviation of 0.2 s. The series goes on for a quarter of that.
+    expect(Math.abs(rows.at(-1)!.time - 5)).toBeLessThan(1)
+    expect([rows[0]!.value > 0, rows.at(-1)!.value]).toEqual([true, 0])
   })
 })
