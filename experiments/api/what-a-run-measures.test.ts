@@ -165,6 +165,14 @@ describe('the rates of a log', () => {
     expect(row('app.utilisation').estimate).toBeCloseTo(1, 9)
   })
 
+  it('keep its window if a later fault of another load lengthens the run', async () => {
+    const faults = [{ kind: 'pause', part: 'db', at: 100, for: 1 }]
+    const { expectMeasured, runs } = await measure({ system: { ...system, ...others }, faults, run: few })
+    expect(runs[0]!.horizon).toBeGreaterThan(101)
+    expectMeasured('clients.throughput', 10)
+    expectMeasured('app.utilisation', 0.4)
+  })
+
   it('leave those of another load as they are', async () => {
     const { expectMeasured } = await measure({ system: { ...system, ...others } })
     expectMeasured('others.throughput', 50)

@@ -51,7 +51,7 @@ export interface AccountOptions {
   readonly total?: number | undefined
   /** The metrics that are means over these requests, other than times and success rates. They are flagged with those. */
   readonly metrics?: readonly string[]
-  /** @internal Its runs may go on after the last request has begun, and that time does not count for the goodput. */
+  /** @internal If its run ends by itself, the time after the last request has begun does not count for the goodput. */
   readonly drains?: boolean
   /** @internal Set if it counts the messages of a queue, whose callers have had their answer. */
   readonly ofMessages?: true
@@ -283,7 +283,8 @@ export class RequestAccount {
   perSecond(count: number): number | undefined {
     const { fixedRate, count: succeeded } = this.succeeded
     if (fixedRate !== undefined) return (fixedRate * count) / succeeded || 0
-    const time = (this.options.drains ? this.latest : this.sim.now) - this.start.time
+    const hasDrained = this.options.drains === true && (this.sim.ends || this.sim.pending === 0)
+    const time = (hasDrained ? this.latest : this.sim.now) - this.start.time
     if (time > 0) return count / time
     return count === 0 && this.sim.now > this.start.time ? 0 : undefined
   }

@@ -3,12 +3,10 @@
  * work belongs to the window, so their metrics are read at the end of the run. A model that is no system is one part.
  */
 import { type Counter, TimeWeighted } from '../../../engine/index.ts'
-import { declaredName } from '../metrics/levels.ts'
 import type { Amount, Cohort, OpenWork } from '../metrics/open-work.ts'
 import type { Remark } from '../metrics/remarks.ts'
 import type { Work } from './follow.ts'
 import type { Reading, Running } from './measure.ts'
-import { tallyOf } from './responses.ts'
 import { meanLoadOf } from './scenario.ts'
 
 /** A system puts the name of a part before those of its metrics, statistics and accounts. */
@@ -94,34 +92,24 @@ export class Drained {
       this.has(statistic.name) && (ofAccounts.has(statistic) || (isQuiet && !probed.includes(partOf(statistic.name))))
   }
 
-  /** The metrics of the drained parts at the end of the run, and those of the other parts at the horizon. */
-  merge(atHorizon: Reading, atEnd: Reading): Reading {
-    const isOfOthers = ({ kind, subject }: Remark): boolean => kind === 'censored' && !this.has(subject)
+  /** The metrics of the drained parts at the end of the run, and those of any other parts at the horizon. */
+  withOtherParts(atEnd: Reading, atHorizon: Reading | undefined): Reading {
+    if (atHorizon === undefined) return atEnd
+    const ofOthers = <T>(values: Readonly<Record<string, T>>): Record<string, T> =>
+      Object.fromEntries(Object.entries(values).filter(([name]) => !this.has(name)))
+    const isBacklogOfOthers = ({ kind, subject }: Remark): boolean => kind === 'censored' && !this.has(subject)
     const sparingDrained = (remark: Remark): Remark => ({
       ...remark,
       spares: [...(remark.spares ?? []), ...this.#parts],
     })
-    const responses = Object.keys(atEnd.responses).map((name) => [name, this.#response(name, atHorizon, atEnd)])
-    const sketchesOfOthers = Object.entries(atHorizon.sketches).filter(([name]) => !this.has(name))
     return {
       ...atEnd,
-      responses: Object.fromEntries(responses),
-      sketches: { ...atEnd.sketches, ...Object.fromEntries(sketchesOfOthers) },
+      responses: { ...atEnd.responses, ...ofOthers(atHorizon.responses) },
+      sketches: { ...atEnd.sketches, ...ofOthers(atHorizon.sketches) },
       remarks: [
-        ...atEnd.remarks.filter((remark) => !isOfOthers(remark)),
-        ...atHorizon.remarks.filter(isOfOthers).map(sparingDrained),
+        ...atEnd.remarks.filter((remark) => !isBacklogOfOthers(remark)),
+        ...atHorizon.remarks.filter(isBacklogOfOthers).map(sparingDrained),
       ],
     }
-  }
-
-  #response(name: string, atHorizon: Reading, atEnd: Reading): number | null {
-    const early = atHorizon.responses[name] ?? null
-    const late = atEnd.responses[name] ?? null
-    if (!this.has(name)) return early
-    const { unit, kind, quantile } = this.#running.model.metrics[declaredName(name)]!
-    if (early === null || late === null || quantile !== undefined || tallyOf(atEnd.given, name)) return late
-    // A model may divide by the clock itself, which has gone on.
-    if (kind === 'utilisation') return Math.max(early, Math.min(late, 1))
-    return unit.endsWith('/s') && Math.abs(early) > Math.abs(late) ? early : late
   }
 }

@@ -38,10 +38,11 @@ export class Follower {
     return this.#hasGivenUp || this.#running.sim.pending === 0
   }
 
-  /** A stall is no error, since the accounts report the requests that it leaves open. */
+  /** Runs up to a time, and at least for the present instant. A stall is no error: the accounts report what it leaves open. */
   *runUntil(end: number): Stretch<void> {
+    if (this.stop !== 'horizon') return
     try {
-      this.stop = yield* runUntil(this.#running, end)
+      this.stop = yield* runUntil(this.#running, Math.max(end, this.#running.sim.now + Number.MIN_VALUE))
     } catch (error) {
       if (!(error instanceof Stalled)) throw error
       this.#running.sim.idleUntil(end)

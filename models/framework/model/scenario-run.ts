@@ -6,10 +6,12 @@
  */
 import { type StopReason, TimeWeighted } from '../../../engine/index.ts'
 import { Averages } from '../metrics/averages.ts'
+import { declaredName } from '../metrics/levels.ts'
 import { type OpenWork, openWorkOf } from '../metrics/open-work.ts'
 import { censoredFraction, type Remark } from '../metrics/remarks.ts'
 import { caught } from '../values/value-problem.ts'
 import { cohortsBehind, withCohorts } from './cohort-responses.ts'
+import type { Model } from './declaration.ts'
 import { Drained } from './drained.ts'
 import { Follower } from './follow.ts'
 import {
@@ -22,6 +24,7 @@ import {
   runUntil,
   type Stretch,
 } from './measure.ts'
+import { tallyOf } from './responses.ts'
 import { endOfLoad } from './scenario.ts'
 
 /** Whether a remark only says that a run is not in a steady state. */
@@ -56,20 +59,24 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
   const drained = new Drained(running, work)
   const averages = new Averages(sim, plan.warmUp)
   const follower = new Follower(running, work)
-  const isOpenEnded = plan.horizon === Infinity
-  // The requests of a batch arrive in the first instant.
-  yield* follower.runUntil(isOpenEnded ? Math.max(end, sim.now + Number.MIN_VALUE) : plan.horizon)
+  const { endless, script } = plan.scenario
+
+  // The window of the drained parts. Beside another load, the horizon may be later for the sake of that load.
+  const isOpenEnded = plan.horizon === Infinity || (end === 0 && endless.length > 0)
+  yield* follower.runUntil(isOpenEnded || (endless.length > 0 && end > plan.warmUp) ? end : plan.horizon)
   averages.endWindow()
   if (isOpenEnded) yield* follower.follow(drained.work(), { onEnd: () => averages.endWindow() })
-  // A model may give its metrics only at the end of a run.
-  const early = isOpenEnded ? undefined : caught(Error, () => read(running, follower.stop))
-  const atHorizon = early instanceof Error ? undefined : early
-  const keepsUp = atHorizon !== undefined && drained.keepsUp(atHorizon)
+  const atEndOfLoad = isOpenEnded ? undefined : readIfPossible(running, follower.stop)
+  const keepsUp = atEndOfLoad !== undefined && drained.keepsUp(atEndOfLoad)
   const ofLateEnds = isOpenEnded || keepsUp ? [] : drained.lateEnds()
+
+  // The window of the other parts.
+  if (plan.horizon < Infinity && sim.now < plan.horizon) yield* follower.runUntil(plan.horizon)
+  const atHorizon = endless.length > 0 ? read(running, follower.stop) : undefined
   const horizon = sim.now
 
   work.admitOnly(drained.has)
-  if (plan.scenario.script.sources === undefined) {
+  if (script.sources === undefined) {
     // The model may have a load that it does not declare, so its requests count only while a visit may send them.
     yield* follower.follow({ jobs: drained.laterProcesses() })
     work.admitOnly(() => false)
@@ -79,9 +86,27 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
 
   averages.fix(keepsUp ? drained.countsOnlyWork() : () => false)
   const atEnd = read(running, follower.stop)
-  const reading = atHorizon === undefined ? atEnd : drained.merge(atHorizon, atEnd)
+  const reading = drained.withOtherParts(withOwnRates(model, atEnd, atEndOfLoad), atHorizon)
   const result = resultOf(running, { ...reading, remarks: [...reading.remarks, ...ofLateEnds] }, true, [], horizon)
   return withCohorts(running, cohortsBehind(model, work, atEnd), atEnd, result, follower.isStuck)
+}
+
+/** A model may divide a rate or a utilisation by the clock itself, which has gone on. Its value in the window is then higher. */
+function withOwnRates({ metrics }: Model, atEnd: Reading, inWindow: Reading | undefined): Reading {
+  const responses = Object.entries(atEnd.responses).map(([name, late]) => {
+    const early = inWindow?.responses[name] ?? null
+    const { unit, kind, quantile } = metrics[declaredName(name)]!
+    if (early === null || late === null || quantile !== undefined || tallyOf(atEnd.given, name)) return [name, late]
+    if (kind === 'utilisation') return [name, Math.max(early, Math.min(late, 1))]
+    return [name, unit.endsWith('/s') && Math.abs(early) > Math.abs(late) ? early : late]
+  })
+  return { ...atEnd, responses: Object.fromEntries(responses) }
+}
+
+/** Undefined for a model that gives its metrics only at the end of a run. */
+function readIfPossible(running: Running, stop: StopReason): Reading | undefined {
+  const reading = caught(Error, () => read(running, stop))
+  return reading instanceof Error ? undefined : reading
 }
 
 /** The responses, with a warning for each resource that serves many jobs beside those that it has started. */
