@@ -28,15 +28,7 @@ await runProgram(usage, { seed: '1', cases: '2000', only: undefined }, async (op
   const folder = mkdtempSync(join(tmpdir(), 'runs-'))
   const broken: number[] = []
   for (const number of numbers) {
-    const T = process.cpuUsage() // TMP
     const breaches = await checkCase(options.seed, number, folder, only && print)
-    console.error(
-      'T',
-      number,
-      pairs[number % pairs.length]!.name,
-      pairs[number % pairs.length]!.subject.name,
-      Math.round(process.cpuUsage(T).user / 1000),
-    ) // TMP
     for (const breach of breaches.slice(0, 3)) console.log(breach)
     if (breaches.length > 0) broken.push(number)
   }

@@ -101,14 +101,6 @@ async function answersOf(study: Study, seed: string, replications: number): Prom
   const failed = runs.find(({ error }) => error !== undefined)
   if (failed !== undefined) throw new Error(failed.error)
   const rows = summary.filter(({ method, flags }) => method !== 'theory' && !hasFlag(flags, ...flagsWith('bias')))
-  console.error(
-    'F',
-    rows.length,
-    summary
-      .filter((r) => r.method !== 'theory' && !rows.includes(r))
-      .map((r) => r.flags.join('+').replace(/=[^+]*/g, ''))
-      .join(' '),
-  ) // TMP
   return new Map(rows.map((row) => [row.metric, row]))
 }
 

@@ -13,7 +13,7 @@ export interface Case {
   readonly study: (changes?: Partial<Setting>) => Study
 }
 
-interface Relation {
+export interface Relation {
   readonly statement: string
   hasSubject?(subject: Subject): boolean
   hasSetting?(setting: Setting, subject: Subject): boolean
@@ -74,7 +74,7 @@ const bystander: Relation = {
       const timer = random.uniform(0.5, 5) * (subject.timeScale ?? 1)
       return exactly(alone, await runOnce(plain, seed, { timer }), Object.keys(alone.responses))
     }
-    const joined = { ...plain, system: { ...plain.system, ...random.pick(bystanders) } }
+    const joined = study({ bystanders: random.pick(bystanders) })
     const beside = await runOnce(joined, seed)
     return alone.warmUp === beside.warmUp && alone.horizon === beside.horizon
       ? exactly(alone, beside, Object.keys(alone.responses))

@@ -32,6 +32,8 @@ export interface Setting {
   readonly delay?: number
   /** If present, a log gives the service time of each request. */
   readonly works?: readonly number[]
+  /** Further parts of a system, which have nothing to do with the others. */
+  readonly bystanders?: object
 }
 
 export const stops = ({ load }: Setting): boolean => stoppingLoads.some((stopping) => stopping === load)
@@ -218,6 +220,7 @@ function systemWith(setting: Setting, { arrivalRate, work, faultsAt }: Written, 
     ...(delay && { wire: { part: 'station', servers: 'unlimited', work: delay, calls: next } }),
     ...parts,
     web: { part: 'station', servers, work },
+    ...setting.bystanders,
   }
   return { system, ...faultsAt({ part: 'web' }, delay) }
 }
