@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
 import { replicate, sweep } from '../experiments/api/index.ts'
-import { loadStudy } from '../experiments/study/files/load-study.ts'
 import { singleRun } from '../experiments/study/files/named-model.ts'
 import { simulate } from '../models/framework/index.ts'
 import pool from '../models/threads/thread-pool/model.ts'
@@ -29,7 +28,7 @@ const valuesOf = async (name: string, parameters: Record<string, string> = {}) =
   (await singleRun(name, { parameters })).values
 const short = ['--warm-up', '0s', '--horizon', '2s', '--replications', '2']
 
-describe('a stated value sets its switch', () => {
+describe('a stated value selects the mode that its model declares', () => {
   it('at every level of a sweep, also at the default rate', async () => {
     const results = await sweep({
       model: pool,
@@ -46,18 +45,26 @@ describe('a stated value sets its switch', () => {
     ['rpc/retries', { think: '1s' }, { load: 'closed' }],
     ['threads/thread-pool', { arrivalRate: '300/s' }, { load: 'open' }],
     ['threads/thread-pool', { coreThreads: '2', queueLimit: '5' }, { growth: 'queue-first' }],
-    // A value that turns something off asks for nothing.
+    ['servers/organisation', { think: '1s' }, { load: 'closed' }],
+    // Zero selects nothing, nor does a value without a declaration.
+    ['servers/organisation', { clients: '0' }, { load: 'open' }],
     ['rpc/retries', { ackLoss: '0' }, { semantics: 'at-least-once' }],
     ['threads/thread-pool', { coreTimeOut: 'false' }, { growth: pool.parameters.growth.default }],
   ])('in %s with %j', async (model, given, expected) => {
     expect(await valuesOf(model, given)).toMatchObject(expected)
   })
 
-  it('in a part, and in a setting of a study', async () => {
-    const file = system('rate: 1/s', 'part: retry, attempts: 3, backoffFactor: 3, calls: db')
-    expect((await loadStudy(file)).points[0]).toMatchObject({ 'middle.backoff': 'exponential' })
-    expect(await valuesOf(file)).toMatchObject({ 'middle.backoff': 'exponential' })
+  it('in a setting of a study', async () => {
     expect(await valuesOf(ofPool('fix: { threads: 4 }'), { arrivalRate: '9/s' })).toMatchObject({ load: 'open' })
+  })
+
+  it('and run and sweep name that mode', async () => {
+    const note = 'arrivalRate implies load=open.\n'
+    expect((await runHere('run', 'threads/thread-pool', 'arrivalRate=50', ...short)).err).toContain(note)
+    const file = ofPool('vary: { arrivalRate: [50/s, 60/s] }\nrun: { warmUp: 0s, horizon: 2s, replications: 2 }')
+    const swept = await runHere('sweep', file, '--out', join(folder.path, 'implied'), '--executor', 'serial')
+    expect(swept.err).toContain(note)
+    expect((await runHere('run', file, 'load=open', ...short)).err).not.toContain('implies')
   })
 
   it('for the faults of a model that has no delays of its own', async () => {
@@ -92,6 +99,19 @@ describe('a value without effect', () => {
     ])
       expect((await runHere(...words)).err).toMatch(message)
     expect(existsSync(out)).toBe(false)
+  })
+
+  it.each([
+    ['p2p/chord', 'timeout=1s', 'failedFraction != 0'],
+    ['p2p/chord', 'attempts=3', 'failedFraction != 0'],
+    ['p2p/chord', 'atDead=give up', 'failedFraction != 0'],
+    ['p2p/chord', 'headerBytes=100', 'protocol = running'],
+    ['p2p/chord', 'walkBack=always', 'protocol = running'],
+    ['servers/organisation', 'synRetries=3', 'backlog != unlimited'],
+    ['rpc/retries', 'ackLoss=0.2', 'semantics = exactly-once'],
+    ['parts/station', 'station.quantum=5ms', 'station.discipline = round-robin'],
+  ])('selects no mode by itself, and is refused: %s %s', async (model, value, needed) => {
+    expect((await runHere('run', model, value)).err).toMatch(new RegExp(`^error: .* has no effect .*${needed}`))
   })
 
   it('is refused by plan, and as the parameter that limit searches', async () => {

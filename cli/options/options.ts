@@ -100,12 +100,13 @@ export interface ThreadOptions {
  * @throws when the model, a parameter or the run length cannot be used
  */
 export async function settingOf(model: string, options: SettingOptions, read?: FilesRead): Promise<NamedSetting> {
-  const { refuseMistakes, singleRun } = await import('../../experiments/study/files/named-model.ts')
+  const { impliedInSetting, refuseMistakes, singleRun } = await import('../../experiments/study/files/named-model.ts')
   const { set, seed, replications, warmUp, horizon, measure } = options
   const given = { parameters: assignments(set), seed, replications, warmUp, horizon, measure }
   const named = options.vary === undefined ? [] : [options.vary]
   const study = await pointingToVary(model, set, () => singleRun(model, given, named, read))
   refuseMistakes(study, study.from, options.vary)
+  impliedInSetting(study, study.from).forEach(note)
   noteOpenFactors(study, options.vary)
   await warnOfFailureKinds(study)
   return study

@@ -4,7 +4,7 @@
  * points of a sweep, or show and judge them, say nothing of a single setting.
  */
 import { withFiles } from '../../models/framework/parameters/data/input-texts.ts'
-import { neededSwitches } from '../../models/framework/model/idle.ts'
+import { impliedValues } from '../../models/framework/model/idle.ts'
 import { resolveParameters } from '../../models/framework/model/resolve.ts'
 import { pointFilter } from './factors/conditions.ts'
 import type { Assignment } from './factors/design.ts'
@@ -26,7 +26,7 @@ export function valuesAt({ source, content, model, fixed, readText }: Study, ove
   return withFiles(inputReader(readText, content.logs), () => {
     const stated = filter.given(row)
     const isNew = (name: string): boolean => name in row && !(name in (content.vary ?? {}))
-    return resolveParameters(model, { ...stated, ...neededSwitches(model, [stated], isNew) }).values
+    return resolveParameters(model, { ...stated, ...impliedValues(model, [stated], isNew) }).values
   })
 }
 

@@ -82,7 +82,7 @@ export interface Study extends PlannedStudy {
   /** The study as it was written, and where each key stands. */
   readonly content: StudyContent
   readonly source: StudySource
-  /** The values under `fix`, and the switches that the stated values need. */
+  /** The values under `fix`, and the values that stated values imply. */
   readonly fixed: Assignment
   /** Finds the files that its values name. */
   readonly readText: StudyLibrary['readText']
@@ -250,14 +250,14 @@ async function studyOf(
     run.control !== undefined && hasFormulas(model) ? await import('./run-settings/controls.ts') : undefined
   const { design, ...planned } = withFiles(inputReader(library.readText, content.logs), () => {
     const firstRuns = { seed: run.seed, replications: Math.max(run.replications, run.series?.replications ?? 0) }
-    const { points, switches, factors, design } = pointsOf(root, content, model, firstRuns, library.readText)
+    const { points, implied, factors, design } = pointsOf(root, content, model, firstRuns, library.readText)
     checkContradictions(root, content, model, points)
     checkReplaced(root, model, points)
     const { control: named = [], ...others } = run
     const counts = run.replicationRule ?? { min: run.replications, max: run.replications }
     const control = controls?.readControls(root.at('run', 'control'), named, model, points, counts) ?? named
     const { windows, ...window } = windowsAt(points)
-    const fixed = { ...readValues(root.at('fix'), content.fix, model), ...switches }
+    const fixed = { ...readValues(root.at('fix'), content.fix, model), ...implied }
     const study = plannedStudy(found, {
       name,
       title: content.title,

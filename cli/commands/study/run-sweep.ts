@@ -7,6 +7,7 @@ import { interruptible } from '../../terminal/interrupt.ts'
 import { givenCommand } from '../../terminal/shell.ts'
 import { note } from '../../terminal/terminal.ts'
 import { plainStudyOf, type ResolvedStudy } from '../../../experiments/study/resolved.ts'
+import { impliedInStudy } from '../../../experiments/study/factors/stated-values.ts'
 import { ofVariant } from '../../../experiments/study/variants/overlay.ts'
 import type { VariantOptions } from '../../../experiments/run/sweep/sweep-variants.ts'
 
@@ -55,6 +56,7 @@ async function runVariant(
   const { fresh, shard, reuse, sameCode, automatic, leastDetail, paper, command } = options
   const chosen = { out, fresh, shard, reuse, sameCode, automatic, leastDetail, paper, command }
   const notice = (text: string): void => note(ofVariant(study, text))
+  impliedInStudy(study).forEach(notice)
   const executor = attended(
     given ?? (await makeExecutor(options, out, study.description.limits)),
     study.source.variant ?? study.name,

@@ -137,7 +137,9 @@ describe('sweep --vary', () => {
     const variants = 'variants: { one fast: {}, four slow: { system: { web: { servers: 4 } } } }\n'
     writeFileSync('spaced.yaml', shop.replace(/^vary.*\n/m, variants))
     expect(await works('sweep', 'spaced.yaml', '--vary', 'variant=four slow', ...plan)).not.toContain('one fast')
-    expect(await works('sweep', 'p2p/chord', '--vary', 'atDead=give up', ...plan)).toContain('1 design point')
+    expect(
+      await works('sweep', 'p2p/chord', '--set', 'failedFraction=0.1', '--vary', 'atDead=give up', ...plan),
+    ).toContain('1 design point')
   })
 
   it('keeps factors paired, and draws those that repeat a level', async () => {

@@ -31,15 +31,15 @@ import { explaining, readEach, StudyError } from '../text/study-error.ts'
 import type { StudyPath } from '../text/text.ts'
 import { unusedKeys } from './unused-keys.ts'
 import { noFactor, noParameter, parameterAt, readValues } from './values.ts'
-import { neededSwitches } from '../../../models/framework/model/idle.ts'
+import { impliedValues } from '../../../models/framework/model/idle.ts'
 import { countLimits } from '../../../models/framework/values/limits.ts'
 
 /** The design points of a study and how they came about. */
 export interface StudyPoints {
   /** Every parameter of the model at each design point. */
   readonly points: readonly Assignment[]
-  /** What the stated values need in order to have an effect, such as `load: open`. */
-  readonly switches?: Assignment
+  /** What the stated values imply, such as `load: open`. */
+  readonly implied?: Assignment
   readonly factors: Factor[]
   readonly design: StudyDesign
 }
@@ -105,13 +105,13 @@ export function makePoints(
   const all = [...rows, ...extra]
   checkRuns(all.length)
   const stated = all.map((row) => filter.given(row))
-  const switches = neededSwitches(model, stated)
-  const points = all.map((row, i) => resolved(study, content, model, { ...stated[i], ...switches }, row))
+  const implied = impliedValues(model, stated)
+  const points = all.map((row, i) => resolved(study, content, model, { ...stated[i], ...implied }, row))
   const [unused] = unusedKeys(model, points)
   if (unused !== undefined) throw study.source.error(placeOfProblem(content, unused), unused.text, 'value')
   return {
     points,
-    switches,
+    implied,
     factors: axes.flatMap((axis) => axis.map((factor) => described(factor, axis[0]!.name, all))),
     design: {
       kind: design.kind,

@@ -1,5 +1,5 @@
 /** Refuses a value that has no effect, or that seems to lack its unit. Stored results open all the same: only what is about to run is checked. */
-import { idleSettings } from '../../../models/framework/model/idle.ts'
+import { idleSettings, impliedNotes } from '../../../models/framework/model/idle.ts'
 import type { Idle } from '../../../models/framework/parameters/dependencies.ts'
 import type { ParameterValues } from '../../../models/framework/parameters/parameter.ts'
 import type { SingleRunStudy } from '../run-settings/single-run.ts'
@@ -23,6 +23,13 @@ const statedIn = ({ content, description }: Study): string[] => [
   ...Object.keys({ ...content.fix, ...content.derive }),
   ...description.factors.map(({ name }) => name),
 ]
+
+/** A sentence for each value that the stated values of a study imply. */
+export const impliedInStudy = (study: Study): string[] => impliedNotes(study.model, statedIn(study), study.points)
+
+/** The same for a single setting, with what the command line gives. */
+export const impliedInSetting = ({ model, given, values }: SingleRunStudy, from?: Study): string[] =>
+  impliedNotes(model, [...Object.keys(given), ...(from ? statedIn(from) : [])], [values])
 
 /** Where a study gives a parameter without a unit; undefined if it does not. */
 const barePathOf = (study: Study, name: string): string[] | undefined =>

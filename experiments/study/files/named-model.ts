@@ -13,7 +13,7 @@ import type { Settings } from '../../../analysis/command-line.ts'
 import { withFieldsOf } from '../../../models/framework/model/fields.ts'
 import { isSlowdown } from '../../../models/framework/model/classes-in-use.ts'
 
-export { refuseMistakes } from '../factors/stated-values.ts'
+export { impliedInSetting, refuseMistakes } from '../factors/stated-values.ts'
 
 /**
  * A model by what the user calls it: see `registerModel`, or a study with a system, by its path or bundled name.

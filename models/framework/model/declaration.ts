@@ -10,7 +10,7 @@ import type { ModelNetwork } from '../network/network.ts'
 import type { Operations, ProtocolMetrics } from '../network/operations.ts'
 import type { Laws } from './laws.ts'
 import type { Metrics, Signs } from '../metrics/metric.ts'
-import type { Dependencies, EachFor, Idle, Stated } from '../parameters/dependencies.ts'
+import type { Dependencies, EachFor, Idle, Implications, Stated } from '../parameters/dependencies.ts'
 import type { Parameter, Parameters, PlainValue } from '../parameters/parameter.ts'
 import type { Overload, Shown } from './load.ts'
 import type { Remark } from '../metrics/remarks.ts'
@@ -133,8 +133,10 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
   readonly specialMetrics?: Readonly<Record<string, readonly string[]>>
   /** The metrics that a gate judges unless the user names others. Default: all that have a direction. */
   readonly seenByClients?: readonly (keyof M & string)[]
-  /** Parameters that have an effect only with certain other settings; a stated one sets the switch that it needs, or is refused. */
+  /** Parameters that have an effect only with certain other settings; without these, a stated value is refused. */
   readonly dependsOn?: Dependencies<P>
+  /** Parameters whose stated value selects the mode that it needs, instead of being refused. Commands name that mode. */
+  readonly implies?: Implications<P>
   /** List parameters with one entry per item of something else. */
   readonly eachFor?: EachFor<P>
   /** Default run length: long enough to be meaningful, short enough to wait for. */

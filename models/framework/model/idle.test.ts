@@ -16,8 +16,8 @@ describe('a setting without effect', () => {
     const breaker = { part: 'circuit-breaker', failures: 'unlimited', probes: 3, calls: 'disk' }
     expect(told({ clients, web, db: breaker, disk: { part: 'station' } })).toEqual([
       '"web.backoffFactor" has no effect while web.backoff is fixed: it needs web.backoff = exponential.',
-      '"web.cancels" has no effect while web.timeout is unlimited: it needs web.timeout != unlimited.',
-      '"db.probes" has no effect while db.failures is unlimited: it needs db.failures != unlimited.',
+      '"web.cancels" has no effect while web.timeout is unlimited: it needs web.timeout != unlimited, or web.deadline != unlimited.',
+      '"db.probes" has no effect while db.failures is unlimited: it needs db.failures != unlimited, or db.failureRate != none, or db.slowCall != unlimited.',
     ])
   })
 

@@ -1,8 +1,8 @@
-/** Finds the stated values of a model that have no effect, and the switches that would give them one. */
+/** Finds the stated values of a model that have no effect, and the modes that stated values imply. */
 import { classTable } from '../parameters/by-class.ts'
 import { withDefaults } from '../parameters/defaults.ts'
 import { type Idle, idleParameters, type Stated, surplusEntries } from '../parameters/dependencies.ts'
-import type { ParameterValues } from '../parameters/parameter.ts'
+import type { ParameterValues, PlainValue } from '../parameters/parameter.ts'
 import { caught, ValueProblem } from '../values/value-problem.ts'
 import type { Model } from './declaration.ts'
 import { resolveParameters, withFieldsApplied } from './resolve.ts'
@@ -20,7 +20,7 @@ export function idleSettings(model: Model, points: Iterable<ParameterValues>, is
       common?.flatMap((before) => {
         const now = here.find(({ name }) => name === before.name)
         if (now === undefined) return []
-        return { ...(before.isDefault ? now : before), needs: before.needs ?? now.needs }
+        return before.isDefault ? now : before
       }) ?? here
     if (common.length === 0) break
   }
@@ -51,49 +51,63 @@ function idleInClasses(model: Model, values: ParameterValues): Idle[] {
 }
 
 /**
- * The switches that stated values need in order to have an effect at some design point, such as `load: open` for an
- * `arrivalRate`. A switch is left alone if it is stated itself, or if another stated value needs it as it is.
+ * The values that stated values imply, by the model's `implies`. A stated or preset value is never replaced.
  * @param rows what is stated for each design point, canonical; all have the same names
- * @param only whether the switches of this name are wanted
+ * @param only whether the implications of this name are wanted
  */
-export function neededSwitches(
+export function impliedValues(
   model: Model,
   rows: readonly ParameterValues[],
   only: (name: string) => boolean = () => true,
 ): ParameterValues {
-  function* pointsWith(switches: ParameterValues): Generator<ParameterValues> {
-    for (const row of rows) yield withDefaults(model.parameters, { ...row, ...switches })
+  function* pointsWith(more: ParameterValues): Generator<ParameterValues> {
+    for (const row of rows) yield withDefaults(model.parameters, { ...more, ...row })
   }
-  const idleWith = (switches: ParameterValues): Idle[] =>
-    idleSettings(model, pointsWith(switches), (name) => name in rows[0]! || name in switches)
-  /** Follows a chain of switches until the value has an effect; undefined if the chain breaks. */
-  function enabling(name: string, switches: ParameterValues): ParameterValues | undefined {
-    const idle = idleWith(switches).find((one) => one.name === name)
-    return idle === undefined ? switches : idle.needs && enabling(name, { ...switches, ...idle.needs })
+  const idleWith = (more: ParameterValues): Idle[] => idleSettings(model, pointsWith(more), (name) => name in rows[0]!)
+  let implied: ParameterValues = {}
+  for (const [name, mode] of Object.entries(model.implies ?? {})) {
+    if (!only(name) || rows.every((row) => selectsNothing(row[name]))) continue
+    const before = idleWith(implied)
+    if (!before.some((idle) => idle.name === name && !idle.contradicts)) continue
+    const tried = { ...(mode as ParameterValues), ...implied }
+    const wasIdle = (idle: Idle): boolean => idle.name !== name && before.some((one) => one.name === idle.name)
+    if (idleWith(tried).every(wasIdle)) implied = tried
   }
-  let needed: ParameterValues = {}
-  const atFirst = idleWith(needed)
-  for (const { name } of atFirst.filter((one) => one.needs !== undefined && only(one.name))) {
-    const before = new Set(idleWith(needed).map((one) => one.name))
-    const tried = enabling(name, needed)
-    if (tried !== undefined && idleWith(tried).every((one) => before.has(one.name))) needed = tried
-  }
-  return needed
+  return Object.fromEntries(Object.entries(implied).filter(([name]) => !(name in rows[0]!)))
+}
+
+const selectsNothing = (value: PlainValue | undefined): boolean =>
+  value === undefined || value === 0 || value === 'none'
+
+/**
+ * A sentence for each value that some design points have because a stated value implies it.
+ * @param stated names of the stated parameters
+ */
+export function impliedNotes(model: Model, stated: readonly string[], points: readonly ParameterValues[]): string[] {
+  const notes = new Map<string, string>()
+  for (const name of stated)
+    for (const [other, value] of Object.entries(model.implies?.[name] ?? {})) {
+      const parameter = model.parameters[other]!
+      const isImplied = !stated.includes(other) && value !== parameter.default
+      if (isImplied && !notes.has(other) && points.some((point) => point[other] === value))
+        notes.set(other, `${name} implies ${other}=${parameter.format(value!)}.`)
+    }
+  return [...notes.values()]
 }
 
 /** The same for one setting, whose values may be text. What cannot be read is left to `resolveParameters`. */
-export function switchesOfSetting(model: Model, given: ParameterValues): ParameterValues {
+export function impliedBySetting(model: Model, given: ParameterValues): ParameterValues {
   const stated = Object.entries(given).map(([name, text]) => [
     name,
     caught(ValueProblem, () => model.parameters[name]?.parse(text)),
   ])
   const isRead = stated.every(([, value]) => value !== undefined && !(value instanceof ValueProblem))
-  return isRead ? neededSwitches(model, [Object.fromEntries(stated) as ParameterValues]) : {}
+  return isRead ? impliedValues(model, [Object.fromEntries(stated) as ParameterValues]) : {}
 }
 
 /**
- * Every parameter of one setting, canonical: the given values, the switches that they need, and the defaults.
+ * Every parameter of one setting, canonical: the given values, the values that they imply, and the defaults.
  * @throws {ParameterError} as `resolveParameters` does
  */
 export const valuesOfSetting = (model: Model, given: ParameterValues): ParameterValues =>
-  resolveParameters(model, { ...given, ...switchesOfSetting(model, given) }).values
+  resolveParameters(model, { ...given, ...impliedBySetting(model, given) }).values

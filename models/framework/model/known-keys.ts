@@ -20,6 +20,7 @@ export const ofModel: OptionNames<Model> = {
   specialMetrics: true,
   seenByClients: true,
   dependsOn: true,
+  implies: true,
   eachFor: true,
   run: true,
   theory: true,

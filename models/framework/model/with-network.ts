@@ -75,7 +75,10 @@ export function withNetwork(model: Model): Model {
         'network.level' in gained && { 'network.queue': { 'network.level': ['auto', 'packets'] } }),
       ...Object.fromEntries(ofConnections.map((name) => [name, { 'network.transport': 'tcp' }])),
     },
-    ...(hasNoDelays(use) && { idle: (...all) => [...faultsWithoutNetwork(...all), ...(model.idle?.(...all) ?? [])] }),
+    ...(hasNoDelays(use) && {
+      idle: (...all) => [...faultsWithoutNetwork(...all), ...(model.idle?.(...all) ?? [])],
+      implies: { ...model.implies, 'network.faults': { 'network.latency': 'deterministic(0)' } },
+    }),
     ...(theory && { theory: Object.fromEntries(formulas) }),
     ...(operations && { signs: { ...operationSigns(operations), ...model.signs } }),
     always: (p) => ({
@@ -147,8 +150,7 @@ function faultsWithoutNetwork(values: ParameterValues, isStated?: Stated): Idle[
   const name = 'network.faults'
   const isDefault = values[name] === 'none'
   if (hasNetwork(values) || (isDefault && isStated?.(name) !== true)) return []
-  const needs = isDefault || isStated?.('network.latency') ? undefined : { 'network.latency': 'deterministic(0)' }
-  return [{ name, needs, ...(isDefault && { isDefault }), text: `${name} needs a network.` }]
+  return [{ name, ...(isDefault && { isDefault }), text: `${name} needs a network.` }]
 }
 
 const longestRoundTrip = (use: NetworkUse, p: Values): number =>

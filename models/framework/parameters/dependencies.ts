@@ -1,5 +1,5 @@
 import { defaultOf } from './defaults.ts'
-import type { Parameter, Parameters, PlainValue } from './parameter.ts'
+import type { Parameters, PlainValue } from './parameter.ts'
 import { caught, show } from '../values/value-problem.ts'
 
 /** Settings of other parameters, all of them together: for each a value, one of several, or any but one. */
@@ -16,6 +16,14 @@ export type Dependencies<P extends Parameters = Parameters> = {
 }
 
 /**
+ * The modes that stated values select: `{ arrivalRate: { load: 'open' } }`. A value selects its mode only if it has no
+ * effect otherwise, and if no other stated value needs the present mode. 0 and `none` select nothing.
+ */
+export type Implications<P extends Parameters = Parameters> = {
+  readonly [K in keyof P]?: { readonly [Other in keyof P]?: PlainValue }
+}
+
+/**
  * Lists of which each entry is for one of something else, in its order: the name of another list or of a count, or `calls` for the services
  * that a part calls: `{ otherWeights: 'others' }`. Entries beyond these have no effect.
  */
@@ -25,6 +33,7 @@ export type EachFor<P extends Parameters = Parameters> = { readonly [K in keyof 
 interface Declared {
   readonly parameters: Parameters
   readonly dependsOn?: Dependencies | undefined
+  readonly implies?: Implications | undefined
   readonly eachFor?: EachFor | undefined
 }
 
@@ -45,8 +54,6 @@ export interface Idle {
   readonly isDefault?: true
   /** The parameter whose value is why. */
   readonly cause?: string
-  /** The switch that it lacks, if that is not stated and only one value of it would do. */
-  readonly needs?: Readonly<Record<string, PlainValue>> | undefined
   /** One sentence that names it, and what it would need. */
   readonly text: string
 }
@@ -71,10 +78,10 @@ export function idleParameters(
     const isDefault = values[name] === defaultOf(parameters, name, values)
     const missing = isDefault && !isStated(name) ? [] : missingFor(name, { parameters, dependsOn }, values)
     if (missing.length === 0) return []
-    const [other, wanted] = missing[0]!
+    const [other] = missing[0]!
     const found = { name: `${prefix}${name}`, cause: `${prefix}${other}`, ...(isDefault && { isDefault }) }
     const write = (value: PlainValue): string => parameters[other]!.format(value)
-    const needed = `${prefix}${other} ${isNot(wanted) ? '!=' : '='} ${listed(wanted).map(write).join(' or ')}`
+    const needed = [...new Set(missing.map((one) => prefix + conditionText(parameters, one)))].join(', or ')
     // The parameter `like` names a preset, which sets the defaults of other parameters.
     const like = String(values['like'])
     if (parameters[other]!.defaultBy?.some((by) => by.name === 'like' && by.values[like] === values[other]) === true) {
@@ -87,13 +94,14 @@ export function idleParameters(
       rival === undefined
         ? `"${prefix}${name}" has no effect while ${prefix}${other} is ${write(values[other]!)}: it needs ${needed}.`
         : `"${prefix}${name}" needs ${needed}, and "${prefix}${rival}" needs ${present}. Remove one of them.`
-    // A preset is no switch: it would change much else.
-    const open = missing.filter(([one]) => one !== 'like' && !isStated(one))
-    const switches = new Map(open.flatMap((one) => switchFor(parameters, one, prefix)))
-    const asks = switches.size === 1 && asksForSwitch(parameters[name]!, values[name]!, isDefault)
-    return [{ ...found, needs: asks ? Object.fromEntries(switches) : undefined, text }]
+    return [{ ...found, text }]
   })
 }
+
+const conditionText = (parameters: Parameters, [other, wanted]: Condition): string =>
+  `${other} ${isNot(wanted) ? '!=' : '='} ${listed(wanted)
+    .map((value) => parameters[other]!.format(value))
+    .join(' or ')}`
 
 /** A stated parameter that has an effect now, and would lose it if a condition were met. */
 function rivalOf(
@@ -107,20 +115,6 @@ function rivalOf(
   const switched = { ...values, [other]: listed(wanted)[0]! }
   return withoutEffect(declared, switched).find((name) => isStated(name) && !idle.includes(name))
 }
-
-const valuesOf = ({ kind, choices }: Parameter): readonly PlainValue[] => (kind === 'boolean' ? [false, true] : choices)
-
-/** The one value of a switch that meets a condition, with its full name; none if there are more, or it is no switch. */
-function switchFor(parameters: Parameters, [other, wanted]: Condition, prefix: string): [string, PlainValue][] {
-  const values = valuesOf(parameters[other]!).filter((value) => listed(wanted).includes(value) !== isNot(wanted))
-  return values.length === 1 ? [[`${prefix}${other}`, values[0]!]] : []
-}
-
-/** A value that turns something off asks for nothing, nor does a default choice. An amount does even if it is the default. */
-const asksForSwitch = (parameter: Parameter, value: PlainValue, isDefault: boolean): boolean =>
-  !turnsOff.includes(value) && !(isDefault && valuesOf(parameter).length > 0)
-
-const turnsOff: readonly PlainValue[] = [false, 0, 'none', 'unlimited']
 
 /**
  * Names of the parameters that have no effect where the others are as they are, whatever their own values.
@@ -195,15 +189,17 @@ function missingFor(name: string, declared: Declared, values: Readonly<Record<st
 }
 
 /** What is wrong with a declaration: names that there are not, and values that their parameters do not take. */
-export function dependencyProblems({ parameters, dependsOn = {} }: Declared): string[] {
-  return Object.entries(dependsOn).flatMap(([name, settings]) => {
-    if (!Object.hasOwn(parameters, name)) return [`dependsOn names "${name}", which is not a parameter.`]
-    const pairs = ([settings].flat() as Setting[]).flatMap((setting) => Object.entries(setting) as [string, Wanted][])
-    return pairs.flatMap(([other, wanted]) => {
-      const where = `dependsOn, "${name}" on "${other}"`
-      if (!Object.hasOwn(parameters, other)) return [`${where}: there is no such parameter.`]
-      const wrong = listed(wanted).find((value) => caught(Error, () => parameters[other]!.parse(value)) !== value)
-      return wrong === undefined ? [] : [`${where}: ${show(wrong)} is not a valid value in canonical form.`]
-    })
-  })
+export function dependencyProblems({ parameters, dependsOn = {}, implies = {} }: Declared): string[] {
+  return Object.entries({ dependsOn, implies }).flatMap(([key, declared]) =>
+    Object.entries(declared).flatMap(([name, settings]) => {
+      if (!Object.hasOwn(parameters, name)) return [`${key} names "${name}", which is not a parameter.`]
+      const pairs = ([settings].flat() as Setting[]).flatMap((setting) => Object.entries(setting) as Condition[])
+      return pairs.flatMap(([other, wanted]) => {
+        const where = `${key}, "${name}" on "${other}"`
+        if (!Object.hasOwn(parameters, other)) return [`${where}: there is no such parameter.`]
+        const wrong = listed(wanted).find((value) => caught(Error, () => parameters[other]!.parse(value)) !== value)
+        return wrong === undefined ? [] : [`${where}: ${show(wrong)} is not a valid value in canonical form.`]
+      })
+    }),
+  )
 }

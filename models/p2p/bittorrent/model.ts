@@ -208,6 +208,7 @@ export default defineModel({
   parameters,
   network: networkUse,
   dependsOn,
+  implies: { arrivalRate: { arrivals: 'poisson' } },
   metrics,
   theory: theory.covered.theory({
     meanDownload: theory.clientServerDownload,

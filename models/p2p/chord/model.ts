@@ -79,6 +79,7 @@ export default defineModel({
     only: ['deadline', 'departure', 'refresh', 'stretch'],
   },
   dependsOn,
+  implies: { lifetime: { protocol: 'running' } },
   metrics: {
     meanHops: { ...lookupHops, doc: 'Mean path length of answered lookups.' },
     p1Hops: {

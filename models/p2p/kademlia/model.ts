@@ -45,6 +45,7 @@ export default defineModel({
     only: [...Object.keys(messageParameters), 'unansweredShare', 'stretch'],
   },
   dependsOn,
+  implies: { lifetime: { protocol: 'running' } },
   metrics: {
     meanHops: { ...lookupHops, doc: 'Mean lookup path length, from the origin to the node found.' },
     p99Hops: { ...lookupHops, doc: '99th percentile of the lookup path length.', quantile: 0.99 },

@@ -28,6 +28,7 @@ export default defineModel({
     deadLeafShare: Share of dead leaf set entries`,
   parameters,
   dependsOn,
+  implies: { lifetime: { protocol: 'running' } },
   metrics: {
     meanHops: { ...lookupHops, doc: 'Mean lookup path length, from the origin to the destination.' },
     p99Hops: { ...lookupHops, doc: '99th percentile of the lookup path length.', quantile: 0.99 },

@@ -242,11 +242,11 @@ describe('the shape of the results', () => {
 })
 
 describe('its parameters', () => {
-  it("take ackSize for gRPC's cancellations, and otherwise as a wish for acknowledgements", () => {
+  it("take ackSize for gRPC's cancellations, and otherwise need acknowledgements for it", () => {
     const idleAt = (given: Record<string, PlainValue>) =>
       idleSettings(model, [resolveParameters(model, given).values], (name) => name in given)
     expect(idleAt({ ackSize: 80, like: 'grpc' })).toEqual([])
-    expect(idleAt({ ackSize: 80 })).toMatchObject([{ needs: { semantics: 'exactly-once' } }])
+    expect(idleAt({ ackSize: 80 })).toMatchObject([{ name: 'ackSize', cause: 'semantics' }])
   })
 
   const problem = (given: Given) => () => resolveParameters(model, { ...plain, ...given })

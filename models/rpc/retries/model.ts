@@ -84,6 +84,7 @@ export default defineModel({
     pauses: true,
   },
   dependsOn,
+  implies: { clients: { load: 'closed' }, think: { load: 'closed' } },
   metrics: {
     transmissions: { unit: 'requests', min: 1, best: 'smallest', doc: 'Mean number of requests sent per call.' },
     executions: {

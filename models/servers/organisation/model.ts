@@ -69,6 +69,7 @@ export default defineModel({
     keepsAlways: true,
   },
   dependsOn,
+  implies: { clients: { load: 'closed' }, think: { load: 'closed' } },
   metrics: {
     throughput: { unit: '1/s', best: 'largest', doc: 'Requests completed per second, X.' },
     meanLatency: {

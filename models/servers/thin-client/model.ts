@@ -21,6 +21,7 @@ export default defineModel({
   labels: `quota: Quota per client; faultyRate: Request rate of the faulty client; room: Admission limit`,
   parameters,
   dependsOn,
+  implies: { arrivalRate: { load: 'open' } },
   metrics: {
     response: {
       unit: 's',

@@ -56,6 +56,11 @@ export default defineModel({
     interference: { cores: { not: 1 } },
     preemptionCost: { quantum: { not: 'unlimited' } },
   },
+  implies: {
+    arrivalRate: { load: 'open' },
+    requestsPerVisit: { load: 'open' },
+    coreThreads: { growth: 'queue-first' },
+  },
   metrics: {
     throughput: { unit: '1/s', doc: 'Requests completed per second, X.', best: 'largest' },
     meanLatency: {

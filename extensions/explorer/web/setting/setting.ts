@@ -10,7 +10,7 @@ import type { Study } from '../../../../experiments/study/study.ts'
 import type { PlainValue } from '../../../../models/framework/parameters/parameter.ts'
 import type { Changes } from '../../workers/view-link.ts'
 import { defaultOf } from '../../../../models/framework/parameters/defaults.ts'
-import { idleSettings, switchesOfSetting } from '../../../../models/framework/model/idle.ts'
+import { idleSettings, impliedBySetting } from '../../../../models/framework/model/idle.ts'
 import type { Model } from '../../../../models/framework/model/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { valueInWords } from '../words.ts'
@@ -70,17 +70,17 @@ export function withChange(
   const { [name]: _, ...others } = changes
   const stated = { ...fix, ...others }
   // A switch at its default has to stay stated while another value would turn it.
-  const isBack = [stated, { ...stated, ...switchesOfSetting(model, stated) }].every(
+  const isBack = [stated, { ...stated, ...impliedBySetting(model, stated) }].every(
     (values) => valueOf(model, values, name) === valueOf(model, { [name]: value }, name),
   )
   return isBack ? others : { ...changes, [name]: value }
 }
 
-/** A new value of a parameter, after the switch that it needs: the latest change decides, and the page shows both. */
+/** A new value of a parameter, after the mode that it implies: the latest change decides, and the page shows both. */
 export function withSwitch({ study: { model, points } }: Setting, name: string, value: PlainValue): Changes {
   const point = { ...points[0], [name]: valueOf(model, { [name]: value }, name)! }
-  const idle = idleSettings(model, [point], (one) => one === name).find((one) => one.name === name)
-  return { ...idle?.needs, [name]: value }
+  const isIdle = idleSettings(model, [point], (one) => one === name).some((one) => one.name === name)
+  return { ...(isIdle && impliedBySetting(model, { [name]: value })), [name]: value }
 }
 
 /** Why some of the changes have no effect. */

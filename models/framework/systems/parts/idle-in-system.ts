@@ -140,7 +140,7 @@ function oncePerDefault(
       .filter((one) => values[one] === values[name])
     if (!heirs.includes(idle.name)) return idle
     return idle.name === heirs[0] && heirs.every((one) => names.has(one))
-      ? { ...idle, name, needs: undefined, text: idle.text.replace(idle.name, name) }
+      ? { ...idle, name, text: idle.text.replace(idle.name, name) }
       : []
   })
 }
