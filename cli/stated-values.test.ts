@@ -88,6 +88,7 @@ describe('a value without effect', () => {
   it.each([
     ['fix: { load: closed }\nvary: { arrivalRate: [300/s, 100/s] }', /:3:9: "arrivalRate" has no effect while load is/],
     ['fix: { clients: 8, arrivalRate: 100/s }', /"arrivalRate" needs load = open, and "clients" needs load = closed/],
+    ['fix: { arrivalRate: 10/s }\nvary: { creation: [0, 5ms, 50ms] }', /"creation" has no effect while keepAlive is/],
     ['fix: { preemptionCost: 1ms }', /"preemptionCost" has no effect while quantum is unlimited/],
   ])('is refused before any run: %s', async (keys, message) => {
     const file = ofPool(keys)
@@ -107,6 +108,8 @@ describe('a value without effect', () => {
     ['p2p/chord', 'atDead=give up', 'failedFraction != 0'],
     ['p2p/chord', 'headerBytes=100', 'protocol = running'],
     ['p2p/chord', 'walkBack=always', 'protocol = running'],
+    ['p2p/kademlia', 'timeout=1s', 'failedFraction != 0'],
+    ['p2p/pastry', 'timeout=1s', 'failedFraction != 0'],
     ['servers/organisation', 'synRetries=3', 'backlog != unlimited'],
     ['rpc/retries', 'ackLoss=0.2', 'semantics = exactly-once'],
     ['parts/station', 'station.quantum=5ms', 'station.discipline = round-robin'],

@@ -11,6 +11,7 @@ export default defineModel({
   labels: `active: Share of active slices; processes: Processes per neighbour; scheduler: CPU sharing
     slowest: Slowdown of a parallel task; slowdown: Slowdown of a subtask; wait: Wake-up delay; share: CPU share`,
   parameters,
+  dependsOn: { processes: { scheduler: 'per-process' }, scheduler: { processes: { not: 1 } } },
   metrics: {
     slowdown: {
       unit: '1',

@@ -45,4 +45,6 @@ export const dependsOn = {
   quiesce: { swapEvery: { not: 'unlimited' } },
   swap: { swapEvery: { not: 'unlimited' } },
   meanwhile: { swapEvery: { not: 'unlimited' } },
+  size: { bandwidth: { not: 'unlimited' } },
+  messages: { messageInterceptors: { not: 0 } },
 }

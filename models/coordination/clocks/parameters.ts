@@ -37,4 +37,8 @@ export const dependsOn = {
   tolerance: { algorithm: 'berkeley' },
   samples: { algorithm: ['cristian', 'ntp', 'berkeley'] },
   step: { stepEvery: { not: 'unlimited' } },
+  requestDelay: { algorithm: { not: 'none' } },
+  answerDelay: { algorithm: { not: 'none' } },
+  minDelay: { algorithm: { not: 'none' } },
+  processing: { algorithm: ['cristian', 'ntp', 'berkeley'] },
 }

@@ -69,7 +69,11 @@ export default defineModel({
   source: 'Agrawal, Carey and Livny, Concurrency control performance modeling, ACM TODS 12(4), 1987',
   labels: `units: Hardware units; control: Concurrency control; multiprogramming: Concurrent transactions`,
   parameters,
-  dependsOn: { writeLocks: { control: 'locking' }, restartDelay: { control: { not: 'none' } } },
+  dependsOn: {
+    writeLocks: { control: 'locking' },
+    restartDelay: { control: { not: 'none' } },
+    objects: { control: { not: 'none' } },
+  },
   metrics: {
     throughput: { unit: '1/s', best: 'largest', doc: 'Number of transactions committed per second.' },
     response: { unit: 's', doc: 'Mean response time of a transaction, restarts included.' },

@@ -19,6 +19,7 @@ export default defineModel({
   labels: `stamps: Timestamps|# timestamps; offset: Clock offset; early: Messages received before sent
     wrongOrder: Misordered causal pairs`,
   parameters,
+  dependsOn: { offset: { stamps: 'physical' } },
   metrics: {
     early: {
       unit: '1',

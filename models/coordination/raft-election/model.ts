@@ -13,6 +13,7 @@ export default defineModel({
     crashAfter: Time until a leader crashes; splitShare: Share of split votes`,
   parameters,
   network: { roles: { servers: 'servers' }, optional: true, replaces: { delay: 'latency' }, only: ['messageSize'] },
+  dependsOn: { intensity: { faults: { not: 'none' } } },
   metrics: {
     meanDowntime: { unit: 's', doc: 'Mean length of an outage: a period in which no majority follows a live leader.' },
     p50Downtime: { unit: 's', doc: 'Median length of an outage.', quantile: 0.5 },

@@ -169,18 +169,25 @@ const listed = (wanted: Wanted): readonly PlainValue[] =>
 export const readsNoSettings = ', which reads no settings'
 
 /** Of each way in which a parameter can have an effect, the first unmet condition, followed transitively; none if one way is open. */
-function missingFor(name: string, declared: Declared, values: Readonly<Record<string, PlainValue>>): Condition[] {
+function missingFor(
+  name: string,
+  declared: Declared,
+  values: Readonly<Record<string, PlainValue>>,
+  asking: readonly string[] = [],
+): Condition[] {
   const settings = declared.dependsOn?.[name]
   if (settings === undefined) return []
   const alternatives = (Array.isArray(settings) ? settings : [settings]) as readonly Setting[]
   const missing = alternatives.map((setting): Condition[] => {
     for (const [other, wanted] of Object.entries(setting) as [string, Wanted][]) {
+      // Two parameters may need each other. Another value of the first may then meet this condition.
+      if (asking.includes(other)) continue
       const { decision, choices = [] } = declared.parameters[other] ?? {}
       const value = String(values[other])
       const isUnread = value.endsWith(readsNoSettings) && decision?.settings?.includes(name.split('.').at(-1)!) === true
       const mayBeRead = decision !== undefined && !choices.includes(value) && !isUnread
       if (!mayBeRead && listed(wanted).includes(values[other]!) === isNot(wanted)) return [[other, wanted]]
-      const behind = missingFor(other, declared, values)
+      const behind = missingFor(other, declared, values, [...asking, name])
       if (behind.length > 0) return behind
     }
     return []

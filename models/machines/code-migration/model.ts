@@ -12,7 +12,21 @@ export default defineModel({
   labels: `action: Handling of the resource; accesses: Resource accesses; work: Run time; total: Total time
     away: Migration time; perAccess: Time per access; sent: Data sent`,
   parameters,
-  dependsOn: { state: { mobility: 'strong' } },
+  dependsOn: {
+    state: { mobility: 'strong' },
+    binding: { mobility: { not: 'none' } },
+    attachment: { mobility: { not: 'none' } },
+    action: { mobility: { not: 'none' } },
+    code: { mobility: { not: 'none' } },
+    resource: { mobility: { not: 'none' } },
+    restart: { mobility: { not: 'none' } },
+    bandwidth: { mobility: { not: 'none' } },
+    latency: { mobility: { not: 'none' } },
+    speedup: { mobility: { not: 'none' } },
+    done: { mobility: { not: 'weak' } },
+    detach: { attachment: 'fastened' },
+    lookup: { binding: 'type' },
+  },
   metrics: {
     total: { unit: 's', doc: 'Time from the decision whether to migrate until the program finishes.' },
     away: { unit: 's', doc: 'Migration time: from the decision to migrate until the program runs on the target.' },

@@ -72,11 +72,14 @@ export function parameterProblem({ minRate, maxRate, recorded }: Settings): stri
 export const dependsOn = {
   dirtyRate: { writes: 'steady' },
   hot: { writes: 'steady' },
-  elsewhere: { writes: 'steady' },
+  elsewhere: { writes: 'steady', hot: { not: 'unlimited' } },
   recorded: { writes: 'recorded' },
   rateStep: { approach: 'pre-copy' },
   stopBelow: { approach: 'pre-copy' },
   maxRounds: { approach: 'pre-copy' },
   skipsDirty: { approach: 'pre-copy' },
   triesMaxRate: { approach: 'pre-copy' },
+  writes: { approach: 'pre-copy' },
+  minRate: { approach: 'pre-copy' },
+  service: { approach: 'pre-copy' },
 }

@@ -35,4 +35,7 @@ export const dependsOn = {
   interpreted: { monitor: 'process' },
   compiled: { monitor: 'process' },
   threshold: { monitor: 'process' },
+  blocks: { monitor: { not: 'traps' } },
+  popularity: { monitor: { not: 'traps' } },
+  translate: { monitor: { not: 'traps' } },
 }

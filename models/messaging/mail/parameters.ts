@@ -47,4 +47,9 @@ export const dependsOn = {
   pollInterval: { delivery: 'pull' },
   serverUp: { transfer: 'store-and-forward' },
   serverDown: { serverUp: { not: 'unlimited' } },
+  nodes: { transfer: 'store-and-forward' },
+  messageSize: { transfer: 'store-and-forward' },
+  nodeRate: { transfer: 'store-and-forward' },
+  bandwidth: { transfer: 'store-and-forward' },
+  crossings: { transfer: 'store-and-forward' },
 }

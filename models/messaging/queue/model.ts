@@ -12,7 +12,13 @@ export default defineModel({
   labels: `promise: Delivery guarantee; visibility: Visibility time-out; effects: Effects per message
     executed: Executions per message; sent: Deliveries per message`,
   parameters,
-  dependsOn: { retention: { promise: 'exactly-once' } },
+  dependsOn: {
+    retention: { promise: 'exactly-once' },
+    visibility: { promise: { not: 'at-most-once' } },
+    ackLoss: { promise: { not: 'at-most-once' } },
+    lateDelete: { promise: { not: 'at-most-once' } },
+    maxReceives: { promise: { not: 'at-most-once' } },
+  },
   metrics: {
     sent: { unit: 'deliveries', best: 'smallest', doc: 'Mean number of deliveries per message.' },
     executed: {

@@ -42,4 +42,6 @@ export const dependsOn = {
   serversCache: { resolution: 'recursive' },
   serverRoundTrip: { resolution: 'recursive' },
   negativeTtl: { mistyped: { not: 0 } },
+  zones: { resolution: 'iterative' },
+  topLevels: { resolution: 'iterative' },
 }

@@ -88,7 +88,7 @@ export const dependsOn = {
   bandwidth: { network: 'custom' },
   latency: { network: 'custom' },
   hops: { network: 'custom' },
-  mtu: { network: 'custom' },
+  mtu: { network: 'custom', switching: 'packets' },
   head: { switching: 'cut-through' },
   request: { operation: 'call' },
   reply: { operation: 'call' },
@@ -101,4 +101,9 @@ export const dependsOn = {
   overhead: { operation: 'broadcast' },
   gap: { operation: 'broadcast' },
   tree: { operation: 'broadcast' },
+  network: { operation: 'call' },
+  headerBytes: { operation: 'call' },
+  switching: { operation: 'call' },
+  medium: { operation: 'call' },
+  servers: { clients: { not: 1 } },
 }

@@ -9,7 +9,10 @@ export default defineModel({
   source: 'RFC 2979 (2000), Behavior of and requirements for Internet firewalls',
   labels: `packets: Packets per second; largestRate: Capacity; watched: Sampled packets`,
   parameters,
-  dependsOn: { repeats: { action: 'drop' } },
+  dependsOn: {
+    repeats: { action: 'drop' },
+    roundTrip: { action: 'reject' },
+  },
   metrics: {
     addedDelay: { unit: 's', doc: 'Mean time that a packet spends in the firewall; no value if it is overloaded.' },
     largestRate: { unit: '1/s', best: 'largest', doc: 'Capacity of the firewall in packets per second.' },

@@ -80,4 +80,5 @@ export const dependsOn = {
   codelTarget: { queue: 'codel' },
   codelInterval: { queue: 'codel' },
   lossBurst: { loss: { not: 0 } },
+  redraw: { hops: { not: 1 } },
 }

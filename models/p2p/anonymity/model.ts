@@ -11,6 +11,7 @@ export default defineModel({
   source: 'Reiter and Rubin, "Crowds: anonymity for web transactions", TISSEC 1(1), 1998',
   labels: `rounds: Observed paths`,
   parameters,
+  dependsOn: { page: { bandwidth: { not: 'unlimited' } } },
   metrics: {
     ...pathMetrics,
     otherExposed: {

@@ -214,6 +214,7 @@ export const dependsOn = {
   joinWindow: { arrivals: 'flash-crowd' },
   arrivalRate: { arrivals: 'poisson' },
   oneClub: { arrivals: 'poisson' },
+  afterDownload: [inSwarm, { client: 'libtorrent' }],
   meanLinger: { afterDownload: 'linger' },
   upload: { uplinks: 'none' },
   fastUpload: { fastShare: { not: 0 } },

@@ -48,4 +48,5 @@ export type Can = Resolved<typeof parameters>
 export const dependsOn = {
   latency: { underlay: 'pairs' },
   takenOver: { failedFraction: { not: 0 } },
+  timeout: { failedFraction: { not: 0 } },
 }

@@ -144,4 +144,11 @@ export const dependsOn = {
   fingersPerRound: { refresh: 'list and fingers' },
   departure: [{ protocol: 'running', churn: true }, { churnRate: { not: 0 } }],
   ...runningDependencies,
+  successors: [
+    { failedFraction: { not: 0 } },
+    { routing: 'fingers-and-successors' },
+    { nextHop: { not: 'closest' } },
+    ...isMaintained,
+    ...onNetwork,
+  ],
 }

@@ -40,4 +40,5 @@ export const dependsOn = {
   clients: { arrivals: 'flash-crowd' },
   arrivalRate: { arrivals: 'poisson' },
   fastDownload: { fastShare: { not: 0 } },
+  striping: { servers: { not: 1 } },
 }

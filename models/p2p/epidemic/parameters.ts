@@ -44,6 +44,7 @@ export type Epidemic = Resolved<typeof parameters>
 export const dependsOn = {
   k: { interest: ['counter', 'coin'] },
   feedback: { interest: ['counter', 'coin'] },
-  reset: { interest: 'counter' },
+  reset: { interest: 'counter', k: { not: 1 } },
   hunts: { connections: { not: 'unlimited' } },
+  judged: { interest: ['counter', 'coin'] },
 }

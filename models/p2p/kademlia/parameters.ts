@@ -1,3 +1,4 @@
+import { sources } from '../../framework/network/stated.ts'
 import { choice, count, duration, durations, type Resolved } from '../../framework/model/definition.ts'
 import {
   defaultTimeout,
@@ -43,6 +44,8 @@ export const parameters = {
 
 export type Kademlia = Resolved<typeof parameters>
 
+const sendsMessages = [{ protocol: 'running' }, ...sources.map((name) => ({ [name]: { not: 'none' } }))]
+
 /** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   parallel: { style: 'iterative' },
@@ -53,4 +56,7 @@ export const dependsOn = {
   deadline: { style: 'recursive' },
   departure: { protocol: 'running' },
   ...runningDependencies,
+  timeout: [{ failedFraction: { not: 0 } }, ...sendsMessages],
+  headerBytes: sendsMessages,
+  entryBytes: sendsMessages,
 }

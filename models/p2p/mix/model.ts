@@ -15,6 +15,7 @@ export default defineModel({
     pool: { kind: 'pool' },
     period: { kind: 'timed' },
     meanDelay: { kind: 'stop-and-go' },
+    rounds: { online: { not: 1 } },
   },
   metrics: {
     delay: { unit: 's', doc: 'Mean time a message spends in the mix.' },

@@ -11,6 +11,7 @@ export default defineModel({
   source: 'Dingledine, Mathewson and Syverson, "Tor: the second-generation onion router", USENIX Security 2004',
   labels: `guards: Entry guards; corrupt: Corrupt relays`,
   parameters,
+  dependsOn: { page: { bandwidth: { not: 'unlimited' } }, cell: { bandwidth: { not: 'unlimited' }, hops: { not: 0 } } },
   metrics: { ...pathMetrics, setUpTime: { unit: 's', doc: 'Mean time to build a circuit.' } },
   theory: formulas,
   run: { horizon: 10_000, replications: 10 },

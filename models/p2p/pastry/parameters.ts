@@ -44,4 +44,7 @@ export const dependsOn = {
   leafSetPeriod: { protocol: 'running' },
   tablePeriod: { protocol: 'running' },
   ...runningDependencies,
+  timeout: [{ failedFraction: { not: 0 } }, { protocol: 'running' }],
+  headerBytes: { protocol: 'running' },
+  entryBytes: { protocol: 'running' },
 }

@@ -86,7 +86,7 @@ export const dependsOn = {
   propagation: { protocol: ['framework-2004', 'framework-2007'] },
   healer: { protocol: 'framework-2007' },
   swapper: { protocol: 'framework-2007' },
-  selectsLive: { protocol: ['framework-2004', 'framework-2007'] },
+  selectsLive: { protocol: ['framework-2004', 'framework-2007'], crashAt: { not: 'unlimited' } },
   joining: { start: 'growing' },
   crash: { crashAt: { not: 'unlimited' } },
 }

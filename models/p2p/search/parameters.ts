@@ -78,4 +78,6 @@ export const dependsOn = {
   memory: { strategy: 'walkers' },
   storage: { allocation: 'path' },
   copying: { allocation: 'path' },
+  graph: [{ strategy: { not: 'probes' } }, { origins: { not: 'any' } }],
+  origins: { graph: ['random', 'power-law'] },
 }

@@ -12,6 +12,7 @@ export default defineModel({
     'Reiser and Lavenberg, JACM 27(2), 1980; Gunther, Analyzing Computer System Performance with Perl::PDQ (2011)',
   labels: `population: Customers`,
   parameters,
+  dependsOn: { branches: { branch: { not: 'deterministic(0)' } } },
   metrics: {
     throughput: { unit: '1/s', best: 'largest', doc: 'Requests completed per second, X.' },
     meanResponse: { unit: 's', doc: 'Mean time from sending a request to receiving its response, R.' },

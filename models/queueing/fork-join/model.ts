@@ -10,6 +10,7 @@ export default defineModel({
   source: 'Nelson and Tantawi, IEEE Transactions on Computers 37(6), 1988',
   labels: `task: Task time; branches: Parallel tasks; meanSyncDelay: Mean synchronisation delay`,
   parameters,
+  dependsOn: { arrivalRate: { load: 'open' } },
   metrics: {
     meanResponse: { unit: 's', doc: 'Mean response time of a job, from fork to join, R.' },
     p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },

@@ -10,6 +10,12 @@ export default defineModel({
   source: 'Brooker, "Exponential backoff and jitter", AWS Architecture Blog (2015)',
   labels: `jitter: Jitter|# jitter; calls: Total attempts`,
   parameters,
+  dependsOn: {
+    backoffBase: { backoff: 'exponential' },
+    backoffCap: { backoff: 'exponential' },
+    jitter: { backoff: 'exponential' },
+    backoffFactor: { jitter: { not: 'decorrelated' } },
+  },
   metrics: {
     calls: {
       unit: 'calls',

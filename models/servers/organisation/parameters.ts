@@ -220,6 +220,9 @@ const usedBy = (parameter: (typeof ofSomeArchitectures)[number]): { organisation
   organisation: architectureNames.filter((name) => architectures[name].uses.includes(parameter)),
 })
 
+/** The architectures that accept only as many connections as they have threads of their own. */
+const withoutThreadLimit = architectureNames.filter((name) => !architectures[name].uses.includes('threadLimit'))
+
 /** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   arrivalRate: { load: 'open' },
@@ -241,4 +244,10 @@ export const dependsOn = {
   requestsPerConnection: clientsThink,
   brokenAfter: mayBreak,
   reconnectDelay: clientsThink.flatMap((one) => mayBreak.map((other) => ({ ...one, ...other }))),
+  backlog: [
+    { threadLimit: { not: 'unlimited' } },
+    { organisation: withoutThreadLimit },
+    { admission: { not: 'all' } },
+    { 'network.faults': { not: 'none' } },
+  ],
 }

@@ -72,7 +72,12 @@ export default defineModel({
   source: 'Cobham, Operations Research 2(1), 1954; Tanenbaum and van Steen, Distributed Systems (2007), section 3.4',
   labels: `channel: Channel for urgent data; bulkRate: Bulk messages per second`,
   parameters,
-  dependsOn: { wirePriority: { channel: 'separate-port' } },
+  dependsOn: {
+    wirePriority: { channel: 'separate-port', bandwidth: { not: 'unlimited' } },
+    urgentSize: { bandwidth: { not: 'unlimited' } },
+    bulkSize: { bandwidth: { not: 'unlimited' } },
+    scheduling: { channel: { not: 'in-band' } },
+  },
   metrics: {
     urgentDelay: { unit: 's', doc: 'Mean time from sending an urgent message until the server has processed it.' },
     bulkDelay: { unit: 's', doc: 'Mean time from sending a bulk message until the server has processed it.' },

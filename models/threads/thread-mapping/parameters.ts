@@ -40,7 +40,9 @@ export const dependsOn = {
   kernelThreads: { mapping: 'many-to-many' },
   imbalance: { workload: ['barrier', 'fork-join'] },
   upcall: { mapping: 'scheduler-activations' },
-  kernelSync: { mapping: 'one-to-one' },
-  userCreation: { workload: 'fork-join' },
+  kernelSync: { workload: 'barrier', mapping: 'one-to-one' },
+  userCreation: { workload: 'fork-join', mapping: { not: 'one-to-one' } },
   kernelCreation: { workload: 'fork-join', mapping: 'one-to-one' },
+  userSwitch: { mapping: { not: 'one-to-one' } },
+  userSync: { workload: 'barrier', mapping: { not: 'one-to-one' } },
 }

@@ -55,6 +55,13 @@ export default defineModel({
     tolerated: { crowding: { not: 0 } },
     interference: { cores: { not: 1 } },
     preemptionCost: { quantum: { not: 'unlimited' } },
+    creation: [{ keepAlive: { not: 'unlimited' } }, { growth: 'queue-first' }, { sizing: { not: 'fixed' } }],
+    keepAlive: [
+      { coreThreads: { not: 'unlimited' } },
+      { coreTimeOut: true },
+      { growth: 'on-demand' },
+      { sizing: { not: 'fixed' } },
+    ],
   },
   implies: {
     arrivalRate: { load: 'open' },

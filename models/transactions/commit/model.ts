@@ -11,7 +11,12 @@ export default defineModel({
   source: 'Haskin, Malachi, Sawdon and Chan, "Recovery management in QuickSilver", ACM TOCS 6(1), 1988',
   labels: `time: Transaction time; writes: Log writes`,
   parameters,
-  dependsOn: { revolution: { log: 'disk' }, logBlock: { log: 'disk' } },
+  dependsOn: {
+    revolution: { log: 'disk' },
+    logBlock: { log: 'disk' },
+    log: { protocol: 'recoverable' },
+    remoteIpc: { place: 'elsewhere' },
+  },
   metrics: {
     time: { unit: 's', doc: 'Mean time from the start of a transaction until its client knows the outcome.' },
     localCalls: {

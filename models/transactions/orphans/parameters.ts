@@ -60,7 +60,7 @@ export function stepsOf({ cleanup, servers }: Pick<Settings, 'cleanup' | 'server
 
 /** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
-  coordinator: { cleanup: 'transactions' },
+  coordinator: { cleanup: 'transactions', fails: 'computer' },
   detection: { cleanup: 'transactions' },
   step: { dies: 'at-step' },
   timeout: { cleanup: 'time-outs' },
@@ -68,4 +68,6 @@ export const dependsOn = {
   lease: { cleanup: 'leases' },
   renewal: { cleanup: 'leases' },
   sweep: { cleanup: 'breadcrumbs' },
+  fails: [{ cleanup: 'transactions', coordinator: 'own' }, { cleanup: 'breadcrumbs' }],
+  repair: { fails: 'computer' },
 }

@@ -14,6 +14,7 @@ export default defineModel({
   parameters,
   dependsOn: {
     peer: { cooperation: { not: 'none' } },
+    local: { cooperation: { not: 'one-cache' } },
   },
   metrics: {
     ownHits: {

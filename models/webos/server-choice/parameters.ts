@@ -38,4 +38,7 @@ export const dependsOn = {
   redirectTime: { policy: 'http-redirect' },
   fails: { failsAt: { not: 'unlimited' } },
   detection: { failsAt: { not: 'unlimited' } },
+  replicas: { policy: { not: 'central' } },
+  rttNear: { policy: { not: 'central' } },
+  clients: { policy: ['http-redirect', 'smart-client', 'smart-proxy'] },
 }

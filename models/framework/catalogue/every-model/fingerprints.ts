@@ -130,7 +130,7 @@ export function choiceRuns(bundled: Model, partKinds: PartKinds): StoredRun[][] 
 }
 
 /** The choices of a kind of part are stored once: in the model of that kind, for the first such part. */
-function isOwn({ name, system }: Model, parameter: string): boolean {
+export function isOwn({ name, system }: Model, parameter: string): boolean {
   if (system === undefined) return true
   const first = Object.keys(system.parts).find((part) => name === `parts/${system.parts[part]!.part}`)
   return parameter.split('.')[0] === first
