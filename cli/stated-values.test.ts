@@ -5,6 +5,7 @@ import { scratchFolder } from '../analysis/scratch-folder.ts'
 import { replicate, sweep } from '../experiments/api/index.ts'
 import { singleRun } from '../experiments/study/files/named-model.ts'
 import { simulate } from '../models/framework/index.ts'
+import rpc from '../models/rpc/retries/model.ts'
 import pool from '../models/threads/thread-pool/model.ts'
 import { runHere } from './testing/run-here.ts'
 
@@ -163,6 +164,14 @@ describe('a value without effect', () => {
     expect((await runHere('sweep', file, '--plan', '--out', out, ...options)).err).not.toContain('no effect')
     const chosen = keys.includes('variants') ? 'variant=b' : 'load=closed'
     expect((await runHere('run', file, chosen, ...short)).out).toContain('throughput')
+  })
+
+  it('is named by a sweep whose levels give identical runs, without any declaration', async () => {
+    // A single caller never needs a second CPU.
+    const vary = 'vary: { clientCpus: [1, 2], latency: [1ms, 2ms] }'
+    const file = study(`model: rpc/call\n${vary}\nrun: { warmUp: 0s, horizon: 1s, replications: 2 }`)
+    const { err } = await runHere('sweep', file, '--out', join(folder.path, 'identical'), '--executor', 'serial')
+    expect(err.match(/All levels of .* give identical runs/g)).toEqual(['All levels of clientCpus give identical runs'])
   })
 
   it('is a part that needs keys, unless one key is stated', async () => {

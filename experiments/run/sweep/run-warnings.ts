@@ -5,6 +5,7 @@ import type { RunRecord } from '../../../analysis/record.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import { codeWarnings } from '../executor/executor.ts'
 import { unseededIn } from '../executor/unseeded.ts'
+import { identicalLevels } from './identical-levels.ts'
 import type { Findings } from './findings.ts'
 import { many } from '../../../analysis/words.ts'
 import { untestedWarnings } from '../precision/unsettled.ts'
@@ -17,6 +18,7 @@ export function runWarnings(study: PlannedStudy, findings: Findings): string[] {
     ...[unseededIn, codeWarnings, lateWarnings, partWarnings].flatMap((warningsOf) => [...warningsOf(runs)]),
     ...riskWarnings(findings),
     ...lawWarning(findings),
+    ...identicalLevels(description.factors, runs),
   ]
 }
 
