@@ -23,5 +23,19 @@ export function plainValue(cell: string): PlainValue {
   return value !== undefined && (String(value) === cell || inOtherDigits.test(cell)) ? value : cell
 }
 
+/** The number that a constant distribution such as `deterministic(0.001)` stands for; any other value as it is. */
+export function asNumber<T>(value: T): T | number {
+  const [, digits] = /^deterministic\(([-+.\de]+)\)$/.exec(String(value)) ?? []
+  return digits === undefined ? value : Number(digits)
+}
+
+/** Whether the levels of a factor are constant distributions. An empty level is that of a variant without the factor. */
+export const areConstants = (levels: readonly PlainValue[] = []): boolean =>
+  levels.some((level) => level !== '') && levels.every((level) => level === '' || asNumber(level) !== level)
+
+/** Gives the cell for a level of a factor. A column of constants has their numbers. */
+export const cellsOf = (levels?: readonly PlainValue[]): ((level?: PlainValue) => PlainValue | null) =>
+  areConstants(levels) ? (level) => asNumber(level ?? null) : (level) => level ?? null
+
 /** As `plainValue`, but a name such as `2.10` stays text, since the number would be written otherwise. */
 export const exactValue = (text: string): PlainValue => (String(plainValue(text)) === text ? plainValue(text) : text)

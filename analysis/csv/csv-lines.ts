@@ -1,6 +1,6 @@
 import { AnalysisError } from '../errors.ts'
 import type { Factor, PlainValue } from '../record.ts'
-import { exactValue, plainValue } from './cell-values.ts'
+import { asNumber, exactValue, plainValue } from './cell-values.ts'
 import { unescaped } from './csv-text.ts'
 import { type TableRow, tableRows } from './table.ts'
 import { toDigits } from '../../models/framework/values/numbers.ts'
@@ -40,6 +40,7 @@ export type LevelReader = (cell: string, where: string) => PlainValue
 
 /**
  * Reads the levels of a factor, also as a spreadsheet has saved them: `1E+05`, `TRUE`, or with fewer digits than there were.
+ * A number may stand for a constant distribution.
  * @returns what throws an AnalysisError for a cell that is none of them: its run would be left out of its design point
  */
 export function levelReader({ name, levels }: Factor): LevelReader {
@@ -47,7 +48,7 @@ export function levelReader({ name, levels }: Factor): LevelReader {
   return (cell, where) => {
     let level = known.get(cell)
     if (level === undefined) {
-      const found = [...new Set(known.values())].filter((one) => matchesLevel(cell, one))
+      const found = [...new Set(known.values())].filter((one) => matchesLevel(cell, asNumber(one)))
       if (found.length !== 1) throw noLevel(cell, where, name, levels)
       known.set(cell, (level = found[0]!))
     }

@@ -1,6 +1,7 @@
 import { largest } from '../../models/framework/values/extremes.ts'
 import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
+import { cellsOf } from './cell-values.ts'
 import { csvText } from './csv-text.ts'
 import { flagSeparator } from './summary-text.ts'
 
@@ -10,13 +11,14 @@ import { flagSeparator } from './summary-text.ts'
  * `replications`, the largest number of runs behind an estimate of the row.
  */
 export function estimatesText({ factors, metrics }: StudyDescription, summary: readonly SummaryRow[]): string {
+  const cells = factors.map(({ levels }) => cellsOf(levels))
   const estimates = summary.filter(({ method }) => method !== 'theory')
   const rows = [...Map.groupBy(estimates, ({ point }) => point)].map(([point, ofPoint]) => {
     const ofMetric = Map.groupBy(ofPoint, ({ metric }) => metric)
     return [
       ofPoint[0]!.study,
       point,
-      ...factors.map(({ name }) => ofPoint[0]!.factors[name] ?? null),
+      ...factors.map(({ name }, i) => cells[i]!(ofPoint[0]!.factors[name])),
       ...metrics.flatMap(({ name }) => {
         const { estimate = NaN, low = NaN, high = NaN, flags = [] } = ofMetric.get(name)?.[0] ?? {}
         return [estimate, low, high, flags.join(flagSeparator)]

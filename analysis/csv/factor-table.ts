@@ -1,7 +1,7 @@
 import { AnalysisError } from '../errors.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
 import { csvLines, type LevelReader, levelReader } from './csv-lines.ts'
-import { numberOf, plainValue } from './cell-values.ts'
+import { cellsOf, numberOf, plainValue } from './cell-values.ts'
 import { type Cell, csvText } from './csv-text.ts'
 
 /** Columns by their names, with the cell that a row has in each. */
@@ -12,12 +12,15 @@ export type Columns<Row> = Readonly<Record<string, (row: Row) => Cell>>
  * @throws AnalysisError when a column name would appear twice
  */
 export function factorText<Row extends { readonly factors: Readonly<Record<string, PlainValue>> }>(
-  factors: readonly { readonly name: string }[],
+  factors: readonly { readonly name: string; readonly levels?: readonly PlainValue[] }[],
   before: Columns<Row>,
   after: Columns<Row>,
   rows: readonly Row[],
 ): string {
-  const ofFactors = factors.map(({ name }) => [name, (row: Row) => row.factors[name] ?? null] as const)
+  const ofFactors = factors.map(({ name, levels }) => {
+    const cellOf = cellsOf(levels)
+    return [name, (row: Row) => cellOf(row.factors[name])] as const
+  })
   const columns = [...Object.entries(before), ...ofFactors, ...Object.entries(after)]
   return csvText(
     columns.map(([name]) => name),

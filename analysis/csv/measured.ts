@@ -1,6 +1,6 @@
 import { AnalysisError } from '../errors.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
-import { plainValue } from './cell-values.ts'
+import { asNumber, plainValue } from './cell-values.ts'
 import { type Columns, type FactorLine, factorLines, factorText, type TableOwner, unitOfRow } from './factor-table.ts'
 
 /** The file of a results folder that holds the measurements of its study. */
@@ -92,7 +92,7 @@ function knownFactors({ factors, where }: FactorLine, { study }: TableOwner): Re
     known.map(([name, value]) => {
       const factor = study.factors.find((one) => one.name === name)
       if (factor === undefined) throw new AnalysisError(`${where}: the study has no factor "${name}".`)
-      return [name, factor.levels.find((level) => plainValue(String(level)) === value) ?? value]
+      return [name, factor.levels.find((level) => asNumber(plainValue(String(level))) === asNumber(value)) ?? value]
     }),
   )
 }

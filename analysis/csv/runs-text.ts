@@ -1,5 +1,6 @@
 import { designOrder } from '../design-order.ts'
 import type { RunRecord, StudyDescription } from '../record.ts'
+import { areConstants, asNumber } from './cell-values.ts'
 import { type Cell, csvText } from './csv-text.ts'
 import { metricColumns, runColumns } from './run-row.ts'
 
@@ -10,8 +11,17 @@ import { metricColumns, runColumns } from './run-row.ts'
  * @throws AnalysisError when a column name would appear twice.
  */
 export function runsText(study: StudyDescription, records: readonly RunRecord[]): string {
-  const rows = records.toSorted(designOrder(study)).map((run) => runCells(study, run))
+  const rows = withLevelCells(study, records).map((run) => runCells(study, run))
   return csvText(runColumns(study), rows)
+}
+
+/** The records in the order of the design, with the numbers of the factors whose levels are constants. */
+function withLevelCells(study: StudyDescription, records: readonly RunRecord[]): RunRecord[] {
+  const constants = study.factors.filter(({ levels }) => areConstants(levels))
+  return records.toSorted(designOrder(study)).map((run) => {
+    const numbers = constants.map(({ name }) => [name, asNumber(run.parameters[name] ?? '')])
+    return numbers.length === 0 ? run : { ...run, parameters: { ...run.parameters, ...Object.fromEntries(numbers) } }
+  })
 }
 
 /** The cells of one run, in the order of `runColumns`. */
@@ -42,7 +52,7 @@ const after = ['stop', 'metric', 'unit', 'value'] as const
  */
 export function longText(study: StudyDescription, records: readonly RunRecord[]): string {
   const factors = study.factors.map(({ name }) => name)
-  const rows = records.toSorted(designOrder(study)).flatMap((run) => {
+  const rows = withLevelCells(study, records).flatMap((run) => {
     const levels = factors.map((name) => run.parameters[name] ?? null)
     const { id, model, point, replication, seed, stop } = run
     return study.metrics.map(({ name, unit }) => {

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { csvText, formula } from '../csv/csv-text.ts'
 import { readLines, readSummary } from '../csv/files/read-tables.ts'
+import { areConstants } from '../csv/cell-values.ts'
 import { columnsAfterFactors, columnsBeforeFactors, levelsText } from '../csv/summary-text.ts'
 import { columnsAfterMetrics, columnsBeforeParameters, runColumns } from '../csv/run-row.ts'
 import { fileError } from '../errors.ts'
@@ -160,7 +161,8 @@ function longOf(folder: string, study: StudyDescription, copies: Copies): string
 
 /** Type of a parameter column; `''` where DuckDB has to look: a parameter that is the same in all runs. */
 function typeOf(levels: readonly PlainValue[] | undefined): string {
-  if (levels === undefined || levels.length === 0) return ''
+  // Constants are numbers, but texts in the tables of release 2.0.
+  if (levels === undefined || levels.length === 0 || areConstants(levels)) return ''
   const kinds = new Set(levels.filter((level) => level !== '').map((level) => typeof level))
   if (kinds.size > 1) return 'VARCHAR'
   return kinds.has('number') ? 'DOUBLE' : kinds.has('boolean') ? 'BOOLEAN' : 'VARCHAR'

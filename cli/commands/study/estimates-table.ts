@@ -3,6 +3,7 @@
  * It takes the first part of the estimates (`shown-estimates.ts`) in which the main metric fits some layout, and adds
  * further metrics while they fit.
  */
+import { areConstants, asNumber } from '../../../analysis/csv/cell-values.ts'
 import { namesInChart } from '../../../analysis/chart/by-key.ts'
 import type { ChartSpec } from '../../../analysis/chart/chart-spec.ts'
 import { byFactors } from '../../../analysis/chart/check-chart.ts'
@@ -263,12 +264,14 @@ function nounOf({ description }: ResolvedStudy, { row }: Cell, { isBare }: Style
 /** How a table writes the level of a factor, of a key, or of the metrics. */
 function labelsIn(study: ResolvedStudy, { isList }: Part, style: Style): (name: string, cell: Cell) => string {
   const units = new Map(factorsAndKeys(study.description).map(({ name, unit }) => [name, unit]))
+  const constants = new Set(study.description.factors.flatMap(({ name, levels }) => (areConstants(levels) ? name : [])))
   return (name, cell) => {
     if (name === '') {
       const noun = nounOf(study, cell, style)
       return noun === undefined || cell.metric.toLowerCase().includes(noun) ? cell.metric : `${cell.metric} (${noun})`
     }
-    const [level = '', parameter, unit = ''] = [cell.at[name], study.model.parameters[name], units.get(name)]
+    const [given = '', parameter, unit = ''] = [cell.at[name], study.model.parameters[name], units.get(name)]
+    const level = constants.has(name) ? asNumber(given) : given
     const number = typeof level === 'string' ? longLevels(study, name).indexOf(level) + 1 : 0
     if (number > 0) return `(${number})`
     // A level that was sampled has more digits than anybody reads.

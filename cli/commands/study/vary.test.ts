@@ -142,6 +142,32 @@ describe('sweep --vary', () => {
     ).toContain('1 design point')
   })
 
+  it('takes constant times for numbers: in a range, on the axis of a line and in the tables', async () => {
+    const sweepRpc = (levels: string, out: string) =>
+      works(
+        'sweep',
+        'rpc/retries',
+        '--vary',
+        `executionTime=${levels}`,
+        ...short,
+        '--metric',
+        'meanLatency',
+        '--out',
+        out,
+      )
+    await sweepRpc('1ms,5ms,40ms,10ms', 'listed')
+    expect(studyIn('listed').charts).toMatchObject([{ kind: 'line', x: 'executionTime' }])
+    for (const table of tables('listed'))
+      expect(new Set(parsed(table).map((row) => row['executionTime']))).toEqual(
+        new Set(['0.001', '0.005', '0.04', '0.01']),
+      )
+    await works('reproduce', 'listed', '--sample', '100%')
+    const query = 'SELECT max(executionTime * 1000) AS ms FROM runs'
+    expect(await works('sql', query, 'listed')).toContain('40')
+    await sweepRpc('1ms..3ms step 1ms', 'range')
+    expect(rowsOf('range/estimates.csv').map((row) => row['executionTime'])).toEqual(['0.001', '0.002', '0.003'])
+  })
+
   it('keeps factors paired, and draws those that repeat a level', async () => {
     const plan = ['--plan', '--no-pilot']
     writeFileSync('paired.yaml', `${shop}together: [[web.servers, clients.rate]]\n`)

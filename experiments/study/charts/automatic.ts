@@ -2,6 +2,7 @@
 import { studyByKey } from '../../../analysis/chart/by-key.ts'
 import type { ChartKind } from '../../../analysis/chart/chart-spec.ts'
 import { chartColumns, isScatter, lockstep } from '../../../analysis/chart/check-chart.ts'
+import { asNumber } from '../../../analysis/csv/cell-values.ts'
 import type { ChartSpec, Factor, StudyDescription } from '../../../analysis/record.ts'
 
 /** What a user has asked for. */
@@ -13,11 +14,11 @@ export interface ChartRequest {
   readonly by?: readonly string[] | undefined
 }
 
-const isNumeric = ({ levels }: Factor): boolean => levels.every((level) => Number.isFinite(level))
+const isNumeric = ({ levels }: Factor): boolean => levels.every((level) => Number.isFinite(asNumber(level)))
 
 /** Whether levels are spread as on a logarithmic axis, such as 1, 2, 4, 8, 16 or 10, 100, 1000. */
 function isGeometric(factor: Factor): boolean {
-  const levels = (factor.levels as readonly number[]).toSorted((a, b) => a - b)
+  const levels = factor.levels.map((level) => Number(asNumber(level))).sort((a, b) => a - b)
   if (!isNumeric(factor) || levels.length < 3 || levels[0]! <= 0) return false
   return levels.at(-1)! - levels.at(-2)! >= 8 * (levels[1]! - levels[0]!)
 }

@@ -31,8 +31,10 @@ export function valueAt({ parameter, levels, span }: DesignFactor, u: number, cl
     const index = closed ? Math.round(u * (levels.length - 1)) : Math.floor(u * levels.length)
     return levels[Math.min(index, levels.length - 1)]!
   }
-  const { from, to, scale } = span
-  const whole = parameter.kind === 'integer'
+  return parameter.parse(numberAt(span, u, closed, parameter.kind === 'integer'))
+}
+
+function numberAt({ from, to, scale }: Span, u: number, closed: boolean, whole: boolean): number {
   if (scale === 'log') {
     const value = from * exp(u * ln(to / from))
     return clamp(whole ? Math.round(value) : toDigits(value, 6), from, to)
@@ -43,8 +45,8 @@ export function valueAt({ parameter, levels, span }: DesignFactor, u: number, cl
 }
 
 /** The two levels of a factor in a two-level design; undefined when it has more or fewer. */
-export function twoLevels({ levels, span }: DesignFactor): readonly [PlainValue, PlainValue] | undefined {
-  if (span !== undefined) return [span.from, span.to]
+export function twoLevels({ parameter, levels, span }: DesignFactor): readonly [PlainValue, PlainValue] | undefined {
+  if (span !== undefined) return [parameter.parse(span.from), parameter.parse(span.to)]
   return levels.length === 2 ? [levels[0]!, levels[1]!] : undefined
 }
 

@@ -1,3 +1,4 @@
+import { asNumber } from '../../../analysis/csv/cell-values.ts'
 import type { Parameter, PlainValue } from '../../../models/framework/model/definition.ts'
 import { tellOfFile } from '../../../models/framework/parameters/data/input-texts.ts'
 import { quantitiesOfOneKind } from '../../../models/framework/values/quantity.ts'
@@ -125,7 +126,7 @@ function expanded(place: Place, parameter: Parameter, given: Record<string, unkn
     throw place
       .at(unknown)
       .keyError(`unknown key "${unknown}" in "${place.name}".${choices(unknown, allowed, 'Keys:')}`)
-  if (parameter.kind !== 'real' && parameter.kind !== 'integer')
+  if (!['real', 'integer', 'law'].includes(parameter.kind))
     throw place.error(`${place.name} cannot be a range; it takes ${parameter.expects}: give a list`)
   const levelsOf = (texts: () => string[]): PlainValue[] =>
     explaining(texts, ({ given: value, expected, found }) => {
@@ -139,7 +140,7 @@ function expanded(place: Place, parameter: Parameter, given: Record<string, unkn
     )
   const { range, step, log, factor, points } = given
   if (spans && keys.length === 1) {
-    const [from, to] = levelsOf(() => boundTexts(isLog ? log : range, isLog)) as [number, number]
+    const [from, to] = levelsOf(() => boundTexts(isLog ? log : range, isLog)).map(asNumber) as [number, number]
     if (from === to) throw place.error(`${place.name} has one value only; a factor needs two or more`)
     return { name: place.key, parameter, levels: [], span: { from, to, scale: isLog ? 'log' : 'linear' } }
   }

@@ -1,3 +1,4 @@
+import { asNumber } from '../../../analysis/csv/cell-values.ts'
 import { chartProblem } from '../../../analysis/chart/chart-problem.ts'
 import type { ChartSpec, StudyDescription } from '../../../analysis/record.ts'
 import { hasInlineCode } from '../system/code-box.ts'
@@ -77,7 +78,7 @@ export function defaultCharts(study: StudyDescription): ChartSpec[] {
   const isMeasured = (metric: string): boolean => metrics.some(({ name }) => name === metric)
   const charts = Object.entries(shown).map(([id, ofChart]) => ({
     id,
-    kind: x.levels.every((level) => typeof level === 'number') ? ('line' as const) : ('bar' as const),
+    kind: x.levels.every((level) => typeof asNumber(level) === 'number') ? ('line' as const) : ('bar' as const),
     x: x.name,
     y: clients.flatMap(({ name }) => ofChart.map((metric) => `${name}.${metric}`).find(isMeasured) ?? []),
     ...(by && { by: by.name }),

@@ -1,5 +1,6 @@
 // The user's study as a whole: with all its variants, and with a chart if it has none.
 
+import { asNumber } from '../../../../analysis/csv/cell-values.ts'
 import type { ChartSpec } from '../../../../analysis/chart/chart-spec.ts'
 import { chartProblem } from '../../../../analysis/chart/chart-problem.ts'
 import type { PlainValue, StudyDescription } from '../../../../analysis/record.ts'
@@ -72,7 +73,7 @@ export function drawnCharts(study: StudyDescription, preferred: readonly string[
     [study, ...variants.map((one) => one.study)].every((each) => each.metrics.some((one) => one.name === name)),
   )
   if (x === undefined || y === undefined) return []
-  const kind = x.levels.every((level) => typeof level === 'number') ? 'line' : 'bar'
+  const kind = x.levels.every((level) => typeof asNumber(level) === 'number') ? 'line' : 'bar'
   const chart: ChartSpec = {
     id: 'chart',
     kind,
