@@ -4,7 +4,8 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
 import { replicate, sweep } from '../experiments/api/index.ts'
 import { singleRun } from '../experiments/study/files/named-model.ts'
-import { simulate } from '../models/framework/index.ts'
+import { choice, defineModel, simulate } from '../models/framework/index.ts'
+import mmc from '../models/queueing/mmc/model.ts'
 import rpc from '../models/rpc/retries/model.ts'
 import pool from '../models/threads/thread-pool/model.ts'
 import { runHere } from './testing/run-here.ts'
@@ -181,6 +182,12 @@ describe('a value without effect', () => {
     )
     expect((await runHere('run', system('rate: 9/s, keys: 0', cache), ...short)).err).not.toContain('same key')
   })
+})
+
+it('caps no stated back-off by a default', () => {
+  const failing = { calls: 1, requestLoss: 0, replyLoss: 0, errorShare: 1, attempts: 4 }
+  const parameters = { ...failing, backoffBase: '1s', jitter: 'none' } as const
+  expect(simulate(rpc, { parameters }).responses.retryWait).toBeCloseTo(1 + 2 + 4, 9)
 })
 
 it('makes the repeats of a call in parallel under "together"', async () => {

@@ -5,6 +5,14 @@ import type { Values } from './changes.ts'
 /** By parameter, the default that is now `auto`. */
 const beforeAuto: Values = { 'network.queue': 100, transferUnit: 'piece', bandwidth: 'uplink-share' }
 
+/** By model, the default of `backoffCap` up to release 2.0, s. It is now `unlimited`. */
+const formerBackoffCap: Values = { 'rpc/retries': 1, 'rpc/optimistic-update': 2 }
+
+function hasFormerBackoffCap({ model, shownParameters = [] }: StudyDescription, point: Values, fixed: Values): boolean {
+  const wasStated = shownParameters.some(({ name }) => name === 'backoffCap')
+  return point['backoffCap'] === 'unlimited' && fixed['backoffCap'] === formerBackoffCap[model] && !wasStated
+}
+
 /** The present defaults came together with `shownParameters`. */
 const hasFormerDefaults = ({ shownParameters }: StudyDescription): boolean => shownParameters === undefined
 
@@ -25,17 +33,21 @@ export const withAutomaticQueue = (stored: Values): Values =>
  * A design point with the former defaults that some results have.
  * @param fixed the values that all their design points share
  * @param withEffect whether to take also the defaults that give other numbers
+ * @param ineffective the parameters that have no effect at this point
  */
 export function withFormerDefaults(
   point: Values,
   stored: StudyDescription,
   fixed: Values,
   withEffect: boolean,
+  ineffective: readonly string[],
 ): Values {
   const counts = (name: string): boolean =>
     (withEffect && hasFormerDefaults(stored)) || (name === 'network.queue' && !hasNetwork(point))
   const former = Object.entries(beforeAuto).filter(
     ([name, value]) => point[name] === 'auto' && fixed[name] === value && counts(name),
   )
-  return { ...point, ...Object.fromEntries(former) }
+  const takesCap = withEffect || ineffective.includes('backoffCap')
+  const cap = takesCap && hasFormerBackoffCap(stored, point, fixed) && { backoffCap: fixed['backoffCap']! }
+  return { ...point, ...Object.fromEntries(former), ...cap }
 }

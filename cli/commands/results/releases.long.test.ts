@@ -49,9 +49,9 @@ const stored = [
   { release: '1.1.0', folder: 'quorum', kept: 'run: { warmUp: 0, horizon: 5.2 }\nfix: { network.queue: 100 }\n' },
   // Runs over TCP have been corrected since.
   { release: '1.2.0', folder: 'kept', isCorrected: true },
-  { release: '1.3.0', folder: 'calls' },
+  { release: '1.3.0', folder: 'calls', fixed: 'backoffCap: 1s' },
   { release: '1.3.0', folder: 'servers' },
-  { release: '1.3.0', folder: 'both' },
+  { release: '1.3.0', folder: 'both', fixed: 'backoffCap: 1s' },
   { release: '1.3.0', folder: 'system' },
   { release: '1.3.0', folder: 'line', study: 'line/study.yaml' },
   { release: '1.3.0', folder: 'chord', study: 'chord/study.yaml' },
@@ -59,7 +59,7 @@ const stored = [
 
 describe.each(stored)(
   '$folder of $release',
-  ({ release, folder, study = `${folder}.yaml`, isCorrected = false, kept = '' }) => {
+  ({ release, folder, study = `${folder}.yaml`, isCorrected = false, kept = '', fixed }) => {
     it('opens with its numbers, is drawn and packed, and reproduces', async () => {
       unpack(release)
       const text = readFileSync(`${folder}/summary.csv`, 'utf8')
@@ -85,6 +85,7 @@ describe.each(stored)(
       unpack(release)
       cpSync(folder, 'before', { recursive: true })
       appendFileSync(study, kept)
+      if (fixed) writeFileSync(study, readFileSync(study, 'utf8').replace('fix: {', `fix: { ${fixed},`))
       const resumed = await run(`sweep ${study} --out ${folder} --same-code --executor serial`)
       expect(resumed).toContain('reused from different code')
       expect(resumed).not.toContain('will be repeated')
@@ -101,8 +102,9 @@ describe.each(stored)(
 
 it('resumes a sweep of 1.0.0 that was killed, and has no manifest', async () => {
   unpack('1.0.0')
-  // The changelog's step to keep the earlier queue.
-  writeFileSync('half.yaml', readFileSync('half.yaml', 'utf8').replace('network: {', 'network: { queue: 100,'))
+  // The changelog's steps to keep the earlier queue and back-off.
+  const study = readFileSync('half.yaml', 'utf8').replace('network: {', 'network: { queue: 100,')
+  writeFileSync('half.yaml', study.replace('fix: {', 'fix: { backoffCap: 1s,'))
   const resumed = await run('sweep half.yaml --out half --same-code --executor serial')
   expect(resumed.match(/reused from different code/g)).toHaveLength(2)
 })

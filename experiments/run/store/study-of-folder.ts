@@ -7,6 +7,7 @@ import { runCode } from './code-hash.ts'
 import { withStoredIds } from './stored-ids.ts'
 import { pointsOf } from '../../study/design/plan.ts'
 import { contentsOf, filesOf, valueForm } from '../../../models/framework/parameters/data/input-texts.ts'
+import { withoutEffect } from '../../../models/framework/parameters/dependencies.ts'
 import { formerWindowKeys, withFormerDefaults } from '../../../analysis/upgrade/defaults.ts'
 import { hiddenAsIn, isHidden } from '../../inputs/hidden-values.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
@@ -178,7 +179,9 @@ export function editsSince(asked: Study, folder: string, withCode: boolean): str
 function changedValues(asked: Study, folder: string, { design, study: stored }: Manifest, isPacked: boolean): string[] {
   const { fixed = {}, points: count } = design
   const study = withStoredIds(asked, folder)
-  const asStored = study.points.map((point) => withFormerDefaults(point, stored, fixed, isPacked))
+  const asStored = study.points.map((point) =>
+    withFormerDefaults(point, stored, fixed, isPacked, withoutEffect(study.model, point)),
+  )
   const points = pointsOf({ description: { added: { ...study.description.added, ...stored.added } }, points: asStored })
   const known = new Set(points.map(({ id }) => id))
   if (readSummary(join(folder, 'summary.csv')).every(({ point }) => known.has(point)))

@@ -1,6 +1,8 @@
 model: rpc/optimistic-update
 title: What jitter saves
 question: How many calls and how much time do clients need to update the same row, under each back-off policy?
+fix:
+  backoffCap: 2s
 vary:
   jitter: [none, equal, full, decorrelated]
   clients: [10, 30, 50, 70, 100, 130, 160, 190]

@@ -6,6 +6,7 @@ fix:
   requestLoss: 0.1
   ackLoss: 0.1
   attempts: 4
+  backoffCap: 1s
   arrivalRate: 200/s
   # A call that outlasts its record is executed again. Under exactly-once, some take several seconds.
   retention: 10s

@@ -12,7 +12,7 @@ import type { Failure } from '../../framework/systems/calls/service.ts'
 import { backoff, type BackoffPolicy, type BackoffSettings } from '../../framework/policies/backoff.ts'
 
 /** The parameters of the back-off between attempts. */
-export const backoffParameters = (base: string, cap: string) => ({
+export const backoffParameters = (base: string) => ({
   backoff: policy(
     backoff,
     {
@@ -23,7 +23,7 @@ export const backoffParameters = (base: string, cap: string) => ({
   ),
   backoffBase: duration(base, 'Back-off delay before the first retry, B.'),
   backoffFactor: amount(2, '1', 'Multiplier of the exponential back-off from one retry to the next, b.', { min: 1 }),
-  backoffCap: duration(cap, 'Maximum back-off delay.', { above: 0, unlimited: true }),
+  backoffCap: duration('unlimited', 'Maximum back-off delay.', { above: 0 }),
   jitter: choice(['none', 'full', 'equal', 'decorrelated'], {
     default: 'full',
     doc: 'Jitter of a back-off delay w. none: exactly w; full: uniform on [0, w]; equal: uniform on [w/2, w]; decorrelated: uniform on [backoffBase, 3 x previous delay], ignoring backoffFactor.',

@@ -21,7 +21,7 @@ export const ownParameters = {
   attempts: count(3, 'attempts', 'Maximum number of attempts per call, including the first.', { unlimited: true }),
   timeout: duration('unlimited', 'Time-out of each attempt.', { above: 0 }),
   deadline: duration('unlimited', 'Overall time-out of a call, across all attempts and back-offs.', { above: 0 }),
-  ...backoffParameters('100ms', 'unlimited'),
+  ...backoffParameters('100ms'),
   backoff: policy(backoff, {
     default: 'exponential',
     doc: 'Back-off before a retry: none, fixed at backoffBase, linear in steps of backoffBase, or exponential with multiplier backoffFactor.',

@@ -9,7 +9,7 @@ export const parameters = {
   }),
   backoffBase: duration('5ms', 'Base delay of the exponential back-off, B.', { above: 0 }),
   backoffFactor: amount(2, '1', 'Multiplier of the back-off after each failure, b.', { min: 1 }),
-  backoffCap: duration('2s', 'Maximum back-off delay.', { above: 0 }),
+  backoffCap: duration('unlimited', 'Maximum back-off delay.', { above: 0 }),
   jitter: choice(['none', 'full', 'equal', 'decorrelated'], {
     default: 'full',
     doc: 'Jitter of a back-off delay w. none: exactly w; full: uniform on [0, w]; equal: uniform on [w/2, w]; decorrelated: uniform on [backoffBase, 3 x previous delay], ignoring backoffFactor.',

@@ -20,6 +20,7 @@ export default [
       return claim(`${clients} clients take ${calls} calls and ${millis} ms with ${name}.`)
         .from(published)
         .with({ clients, backoff: way === 'none' ? way : 'exponential', jitter: way === 'exponential' ? 'none' : way })
+        .with(way === 'none' ? {} : { backoffCap: '2s' })
         .run({ horizon: Infinity, replications: { 10: 1000, 50: 400, 190: 100 }[clients] })
         .tolerance({ relative: 0.05, reason: 'the published values are means of 100 runs, some with high variance' })
         .gives({ calls, completion: millis / 1000 })
@@ -29,12 +30,12 @@ export default [
     // The i-th client finishes after i of the 20 rounds of 40 ms.
     ['none', {}, { completion: 0.8, meanCompletion: 0.42 }],
     // 10 + 20 + ... + 1280 ms, then 11 pauses of 2 s.
-    ['exponential', {}, { completion: 0.8 + 2.55 + 11 * 2 }],
+    ['exponential', { backoffCap: '2s' }, { completion: 0.8 + 2.55 + 11 * 2 }],
     // 30 + 90 + 270 + 810 ms, then 15 pauses of 1 s.
     ['exponential', { backoffBase: '10ms', backoffFactor: 3, backoffCap: '1s' }, { completion: 0.8 + 1.2 + 15 }],
   ).map(([backoff, pauses, times]) =>
     claim(
-      `Without randomness, clients stay synchronised with back-off ${backoff}${'backoffCap' in pauses ? ' up to 1 s' : ''}: one succeeds per round, for N (N + 1) / 2 calls in total.`,
+      `Without randomness, clients stay synchronised with back-off ${backoff}${'backoffBase' in pauses ? ' up to 1 s' : ''}: one succeeds per round, for N (N + 1) / 2 calls in total.`,
     )
       .from('Count of the rounds; four messages of 10 ms each, and back-offs of B b^n up to the cap')
       .with({ clients: 20, delay: '10ms', backoff, jitter: 'none', ...pauses })

@@ -179,7 +179,7 @@ describe('the duplicate table', () => {
 })
 
 describe('time-outs and back-off', () => {
-  const failing = { calls: 1, requestLoss: 1, attempts: 5, backoffBase: '50ms', backoffCap: 'unlimited' }
+  const failing = { calls: 1, requestLoss: 1, attempts: 5, backoffBase: '50ms' }
 
   it('pauses equally long between attempts when it is fixed', () => {
     expect(run({ ...failing, backoff: 'fixed' })['retryWait']).toBeCloseTo(4 * 0.05, 12)

@@ -87,7 +87,7 @@ const ownParameters = {
     'Maximum number of attempts per call, R, or unlimited. Used only if semantics is "at-least-once" or "at-most-once": "maybe" always makes one attempt, and "exactly-once" has no limit.',
     orUnlimited,
   ),
-  ...backoffParameters('50ms', '1s'),
+  ...backoffParameters('50ms'),
   jitter: jitterParameter,
   executionTime,
   servers: count(8, 'servers', 'Maximum number of concurrent executions (FIFO), or unlimited.', orUnlimited),

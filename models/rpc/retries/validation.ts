@@ -41,7 +41,7 @@ const lossy = {
 } satisfies Record<string, PlainValue>
 const p10q10 = { ...lossy, requestLoss: 0.1, replyLoss: 0.1, attempts: 'unlimited' }
 const p20q30 = { ...lossy, requestLoss: 0.2, replyLoss: 0.3, attempts: 'unlimited' }
-const paused = { ...p10q10, backoffBase: '1s', backoffCap: 'unlimited' }
+const paused = { ...p10q10, backoffBase: '1s' }
 const lossless = { ...lossy, requestLoss: 0, replyLoss: 0 }
 /** Each request arrives, and its record is done at once. */
 const recorded = { semantics: 'at-most-once', requestLoss: 0, executionTime: 'deterministic(0)' }
