@@ -4,8 +4,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
 import { replicate, sweep } from '../experiments/api/index.ts'
 import { singleRun } from '../experiments/study/files/named-model.ts'
-import { choice, defineModel, simulate } from '../models/framework/index.ts'
-import mmc from '../models/queueing/mmc/model.ts'
+import { simulate } from '../models/framework/index.ts'
 import rpc from '../models/rpc/retries/model.ts'
 import pool from '../models/threads/thread-pool/model.ts'
 import { runHere } from './testing/run-here.ts'
@@ -181,6 +180,24 @@ describe('a value without effect', () => {
       /^error: .*All requests are for the same key/,
     )
     expect((await runHere('run', system('rate: 9/s, keys: 0', cache), ...short)).err).not.toContain('same key')
+  })
+})
+
+describe('unlimited', () => {
+  const swarm = { leechers: 10, fileSize: '2MB', pieces: 12 }
+
+  it.each(['uplink-share', 'max-min'])('removes the limit on downloads in a swarm with %s', async (bandwidth) => {
+    const { default: bittorrent } = await import('../models/p2p/bittorrent/model.ts')
+    const [without, huge] = ['unlimited', '1000Gbps'].map(
+      (download) => simulate(bittorrent, { parameters: { ...swarm, bandwidth, download } as never }).responses,
+    )
+    expect(without!.meanDownload).toBeCloseTo(huge!.meanDownload!, 6)
+  })
+
+  it('lets the horizon end the lookups of Chord, and needs one', async () => {
+    const words = ['run', 'p2p/chord', 'nodes=20', 'lookups=unlimited']
+    expect((await runHere(...words, ...short)).out).toContain('meanHops')
+    expect((await runHere(...words)).err).toContain('lookups is unlimited, so the run would never end: give a horizon.')
   })
 })
 

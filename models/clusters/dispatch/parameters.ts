@@ -26,7 +26,10 @@ export const parameters = {
     max: 100_000_000,
   }),
   skew: amount(0.8, '1', 'Zipf exponent of file popularity; 0: all files are equally popular.'),
-  cacheSize: count(100, 'files', 'Number of files that fit in the LRU cache of each server.', { min: 0 }),
+  cacheSize: count(100, 'files', 'Number of files that fit in the LRU cache of each server.', {
+    min: 0,
+    unlimited: true,
+  }),
   disk: times('28ms', 'Time to read a file from the single disk of a server after a cache miss.'),
   tLow: count(25, 'requests', 'Load (in requests) below which a LARD server takes files from busy ones.', { min: 0 }),
   tHigh: count(

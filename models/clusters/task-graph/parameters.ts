@@ -34,7 +34,7 @@ export const parameters = {
   ),
   serialPart: duration(0, 'Time the master needs to prepare each task; it prepares one at a time.'),
   transfer: bytes(0, 'Size of the input data that the master sends to a machine for each task.'),
-  bandwidth: bandwidth('10Mbps', 'Bandwidth at which the master sends task data.'),
+  bandwidth: bandwidth('10Mbps', 'Bandwidth at which the master sends task data.', { unlimited: true }),
   link: duration(0, 'Run time of a final task that depends on all others, such as the link step of a build.'),
 }
 

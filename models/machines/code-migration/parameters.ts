@@ -54,7 +54,7 @@ export const parameters = {
   detach: duration('30s', 'Time to detach a hard-to-move resource, such as a database, so it can follow its program.'),
   lookup: duration('50ms', 'Time to find a local resource of the same type on the target (rebind).'),
   restart: duration('100ms', 'Time to start the program on the target machine.'),
-  bandwidth: bandwidth('100Mbps', 'Bandwidth between the source and target machines.'),
+  bandwidth: bandwidth('100Mbps', 'Bandwidth between the source and target machines.', { unlimited: true }),
   latency: duration('5ms', 'One-way network delay between the source and target machines.'),
   work: duration('60s', 'Total CPU time of the program on the source machine.'),
   done: share(0.25, 'Fraction of the program already executed at the time of migration.'),

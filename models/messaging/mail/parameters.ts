@@ -31,7 +31,7 @@ export const parameters = {
   messageSize: bytes('4.7kB', 'Size of a message.'),
   nodes: count(1, 'nodes', 'Number of nodes in the mail server cluster.', { max: 1_000_000 }),
   nodeRate: rate('105/s', 'Number of messages that one mail server node can store per second.'),
-  bandwidth: bandwidth('1Gbps', "Bandwidth of the mail cluster's internal network."),
+  bandwidth: bandwidth('1Gbps', "Bandwidth of the mail cluster's internal network.", { unlimited: true }),
   crossings: count(
     4,
     'crossings',

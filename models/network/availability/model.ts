@@ -20,7 +20,7 @@ export default defineModel({
     messageRate: rate(0.1, 'Rate of messages between random pairs of hosts (Poisson).'),
     bytes: bytes('1kB', 'Size of a message.'),
     latency: duration('10ms', 'Propagation delay between two hosts.'),
-    bandwidth: bandwidth('100Mbps', 'Bandwidth between two hosts.'),
+    bandwidth: bandwidth('100Mbps', 'Bandwidth between two hosts.', { unlimited: true }),
   },
   metrics: {
     availability: { unit: '1', kind: 'share', best: 'largest', doc: 'Time-average fraction of hosts that are up, A.' },

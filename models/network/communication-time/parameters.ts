@@ -52,7 +52,7 @@ export const parameters = {
     'What is simulated. "call": clients send requests to a server and wait for the replies; "broadcast": one processor sends a value to all others (LogP model).',
   ),
   network: choice(networkNames, 'A predefined network, or custom to set bandwidth, latency, hops and mtu.'),
-  bandwidth: bandwidth('10Mbps', 'Bandwidth of each link of a custom network, B.'),
+  bandwidth: bandwidth('10Mbps', 'Bandwidth of each link of a custom network, B.', { unlimited: true }),
   latency: duration('5ms', 'Propagation delay of each link of a custom network, d.'),
   hops: count(1, 'links', 'Number of links from client to server in a custom network, H.', { max: 100 }),
   mtu: bytes(1500, 'Maximum packet size (MTU) of a custom network, header included, P.', { min: 1 }),

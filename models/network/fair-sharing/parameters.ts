@@ -29,7 +29,9 @@ export const parameters = {
   size: law({ default: 'exponential(125kB)', unit: 'B', doc: 'Size of a flow.' }),
   rateLimit: bandwidth('unlimited', 'Maximum rate of each flow, r.'),
   bandwidth: bandwidth('100Mbps', 'Bandwidth of the links, C.'),
-  otherBandwidth: bandwidth('100Mbps', "Bandwidth of a chain's links after the first, or of dumbbell access links."),
+  otherBandwidth: bandwidth('100Mbps', "Bandwidth of a chain's links after the first, or of dumbbell access links.", {
+    unlimited: true,
+  }),
   latency: duration(0, 'Delay of each link; a flow starts using bandwidth after the total delay of its route.'),
   duplex: choice(
     ['full', 'half'],

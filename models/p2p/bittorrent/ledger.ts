@@ -55,12 +55,15 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
     since: sim.now,
   })
   let seen = nothingYet()
+  /** A downlink without a limit has no utilisation. */
+  let isDownloadLimited = true
 
   /** Counts a leecher in (1) or out (-1). */
   function count(peer: number, change: 1 | -1): void {
     leechers.add(change)
     upCapacity.add(change * peers.up[peer]!)
-    downCapacity.add(change * peers.down[peer]!)
+    if (peers.down[peer] === Infinity) isDownloadLimited = false
+    else downCapacity.add(change * peers.down[peer]!)
   }
 
   const classOf = (peer: number): string =>
@@ -122,7 +125,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
       freeRiderTime: freeRiders,
       meanStay: stay,
       uploadUse: ratio(seen.uploaded, upCapacity.integral),
-      downloadUse: ratio(downloaded, downCapacity.integral),
+      downloadUse: isDownloadLimited ? ratio(downloaded, downCapacity.integral) : undefined,
       originShare: ratio(seen.fromOrigins, downloaded),
       waste: ratio(seen.vain, downloaded),
       maxServed: given.max,

@@ -48,6 +48,8 @@ export const pace: Laws<Chord, never> = {
   jobTimes: (p) => (maintained(p) === undefined ? [] : [...ofOverlay.jobTimes(p), firstRounds(p)]),
   defaultEnd: (p) => (hasDefaultLookups(p) ? p.lookups / (maintained(p) ?? p).arrivalRate : undefined),
   overrides(p: WithFaults, run) {
+    if (p.lookups === Infinity && run.horizon === Infinity)
+      throw new RangeError('lookups is unlimited, so the run would never end: give a horizon.')
     const isScenario = run.terminating === true || varying(p, 'arrivalRate') !== undefined
     if (isScenario && run.horizon < Infinity && hasDefaultLookups(p)) return { parameters: { lookups: Infinity } }
     if (maintained(p) !== undefined) return ofOverlay.overrides(p, run)

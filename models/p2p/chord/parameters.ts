@@ -45,8 +45,8 @@ export const parameters = {
   lookups: count(
     10_000,
     'lookups',
-    'Number of lookups after which a run ends, unless a maintained ring is still in its warm-up at that time.',
-    { max: 1e9 },
+    'Number of lookups after which a run ends, unless a maintained ring is still in its warm-up at that time; unlimited: it ends at the horizon.',
+    { max: 1e9, unlimited: true },
   ),
   arrivalRate: orPattern(rate(1000, 'Poisson arrival rate of lookups in the whole ring, or a load pattern or trace.')),
   latency: durations('exponential(50ms)', 'One-way delay of a message.'),

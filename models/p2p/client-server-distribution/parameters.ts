@@ -28,9 +28,9 @@ export const parameters = {
   ),
   clients: count(100, 'clients', 'Number of clients in the flash crowd, N.', { max: 10_000_000 }),
   arrivalRate: rate('0.004/s', 'Poisson arrival rate of clients, lambda.'),
-  download: bandwidth('1500kbps', 'Download bandwidth of a typical client, d.'),
+  download: bandwidth('1500kbps', 'Download bandwidth of a typical client, d.', { unlimited: true }),
   fastShare: share(0, 'Fraction of clients with the fast downlink (fastDownload).'),
-  fastDownload: bandwidth('6Mbps', 'Download bandwidth of a fast client.'),
+  fastDownload: bandwidth('6Mbps', 'Download bandwidth of a fast client.', { unlimited: true }),
 }
 
 export type Distribution = Resolved<typeof parameters>

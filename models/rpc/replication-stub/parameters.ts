@@ -29,7 +29,9 @@ export const parameters = {
     0,
     'Rate at which each replica migrates to another machine; the next call is redirected, at the cost of one extra round trip.',
   ),
-  cacheTime: duration(0, 'Maximum age of a cached result that the client may return when a call fails; 0: no cache.'),
+  cacheTime: duration(0, 'Maximum age of a cached result that the client may return when a call fails; 0: no cache.', {
+    unlimited: true,
+  }),
 }
 
 export type Settings = Resolved<typeof parameters>

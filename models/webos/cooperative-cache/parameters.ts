@@ -8,7 +8,7 @@ export const parameters = {
   proxies: count(10, 'proxies', 'Number of caching proxies, each with an equal share of the clients, n.', {
     max: 1_000_000,
   }),
-  cacheSize: count(100, 'objects', 'Capacity of each proxy cache, in objects.', { min: 0 }),
+  cacheSize: count(100, 'objects', 'Capacity of each proxy cache, in objects.', { min: 0, unlimited: true }),
   catalogue: count(10_000, 'objects', 'Number of distinct objects that clients request.', { max: 100_000_000 }),
   alpha: amount(0.8, '1', 'Zipf exponent of object popularity.'),
   requestRate: rate('100/s', 'Total request rate of all clients.'),
