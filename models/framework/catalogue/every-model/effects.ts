@@ -111,7 +111,7 @@ export function ignoredParameters(model: Model, base: ParameterValues): string[]
   const found: string[] = []
   for (const [label, setting] of settingsOf(model, base)) {
     const names = ownNames(model).filter((name) => !found.includes(name) && !label.startsWith(`${name}=`))
-    found.push(...ignoredAt(model, setting, names).map((name) => (label === '' ? name : `${label}: ${name}`)))
+    for (const name of ignoredAt(model, setting, names)) found.push(label === '' ? name : `${label}: ${name}`)
   }
   return found
 }

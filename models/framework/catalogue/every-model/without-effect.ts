@@ -50,7 +50,7 @@ export const shortRuns: Readonly<Record<string, ParameterValues>> = {
   'parts/health-check': { 'clients.rate': 1, faults: '[{kind: crash, part: web.1, at: 5s, for: 60s}]' },
   'parts/queue': { faults: '[{kind: fail, part: worker, share: 30%}]' },
   'parts/replicated-store': { faults: '[{kind: crash, part: nodes.1, at: 10ms, for: 100ms}]' },
-  'rpc/retries': { requestLoss: 0.3, servers: 1, executionTime: 'exponential(3ms)' },
+  'rpc/retries': { requestLoss: 0.3, backoffBase: '200ms', servers: 1, executionTime: 'exponential(3ms)' },
   'servers/organisation': { poolSize: 1 },
   'web/consistent-hashing': { keys: 1000 },
 }
