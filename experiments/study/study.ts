@@ -82,7 +82,7 @@ export interface Study extends PlannedStudy {
   /** The study as it was written, and where each key is. */
   readonly content: StudyContent
   readonly source: StudySource
-  /** The values under `fix`, and the switches that the stated values need. */
+  /** The values under `fix`, and the values that stated values imply. */
   readonly fixed: Assignment
   /** Finds the files that its values name. */
   readonly readText: StudyLibrary['readText']
@@ -162,7 +162,7 @@ export async function describeAgain(study: Study, source: StudySource): Promise<
   const { factors, data } = study.description
   const [shaped, problems] = shapeOf(name, withNetworkFixed(withSiteFaultsApart(source), model))
   if (problems.length > 0) throw together(problems)
-  const pointsOf = (): StudyPoints => ({ points, switches: fixed, factors: [...factors], design })
+  const pointsOf = (): StudyPoints => ({ points, implied: fixed, factors: [...factors], design })
   return await checkedStudy({ name, ...shaped!, readText, pointsOf }, { model, ...(data && { data }) })
 }
 
@@ -256,7 +256,7 @@ async function studyOf(
     run.control !== undefined && hasFormulas(model) ? await import('./run-settings/controls.ts') : undefined
   const planned = withFiles(inputReader(readText, content.logs), () => {
     const firstRuns = { seed: run.seed, replications: Math.max(run.replications, run.series?.replications ?? 0) }
-    const { points, switches, factors, design } = pointsOf(root, content, model, firstRuns, readText)
+    const { points, implied, factors, design } = pointsOf(root, content, model, firstRuns, readText)
     checkContradictions(root, content, model, points)
     checkReplaced(root, model, points)
     const { control: namedControls = [], ...uncontrolledRun } = run
@@ -264,7 +264,7 @@ async function studyOf(
     const control =
       controls?.readControls(root.at('run', 'control'), namedControls, model, points, counts) ?? namedControls
     const { windows, ...window } = windowsAt(points)
-    const fixed = { ...readValues(root.at('fix'), content.fix, model), ...switches }
+    const fixed = { ...readValues(root.at('fix'), content.fix, model), ...implied }
     const study = plannedStudy(found, {
       name,
       title: content.title,

@@ -51,6 +51,8 @@ export const pace: Laws<Chord, never> = {
     defaultEnd: hasDefaultLookups(p) ? p.lookups / (maintained(p) ?? p).arrivalRate : Infinity,
   }),
   overrides(p: WithFaults, run) {
+    if (p.lookups === Infinity && run.horizon === Infinity && !run.coversScript)
+      throw new RangeError('lookups is unlimited, so the run would never end: give a horizon.')
     const lastsToEnd = run.coversScript || (run.horizon < Infinity && varying(p, 'arrivalRate') !== undefined)
     if (lastsToEnd && hasDefaultLookups(p)) return { parameters: { lookups: Infinity } }
     if (maintained(p) !== undefined) return ofOverlay.overrides(p, run)
