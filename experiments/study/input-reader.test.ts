@@ -13,6 +13,7 @@ const files: Readonly<Record<string, string>> = {
   'late.csv': 'at,gap\n5,2\n4,1\n',
   'counts.csv': 'calls,rate (1/min)\n30,30\n120,120\n',
   'coarse.csv': ['time (s)', ...Array.from({ length: 150 }, (_, i) => Math.floor(i / 7.5))].join('\n'),
+  'newest-first.csv': 'time,rps,50%,95%\n1767600120,2,N/A,180\n1767600060,9,100,180\n1767600000,14,100,180\n',
   'rates.csv': 'rate\n3600/h\n10800/h\n',
 }
 const told = listenToFiles()
@@ -107,6 +108,12 @@ describe('arrivals', () => {
       expect(() => resolved(pattern, wrong)).toThrow('it needs the interval length as its last argument')
   })
 
+  it.each(['', ', 1min'])('follow the times of a table whose header has numbers: profile(...%s)', (interval) => {
+    const value = withData(() => pattern.parse(`profile(newest-first.csv rps${interval})`))
+    expect(value).toMatch(/, 60s\)$/)
+    expect(Object.values(filesOf({ value })!)).toEqual(['14\n9\n2'])
+  })
+
   it('are told to be per second where a column may have counts', () => {
     told.take()
     resolved(pattern, 'hourly(counts.csv calls)')
@@ -154,6 +161,9 @@ describe('a table as people have it', () => {
     ['the row numbers of pandas', ',wait_ms\n0,30\n1,50\n', ''],
     ['rows of several kinds', 'kind,value\nwait,30ms\nsize,9\nwait,50ms\n', 'value where kind = wait'],
     ['cells without a value', 'user,wait_ms\na,30\nb,-\nc,#DIV/0!\nd,\ne,50\n', 'wait'],
+    ['status codes as names', 'time,200,404\n1,30ms,0\n2,50ms,0\n', '2'],
+    ['percentiles as names', 'route,50%,95%\n/a,30,90\n/b,50,99\n', '2 (ms)'],
+    ['no header, and no value in its first row', '-,30ms\n1,50ms\n', '2'],
     ['a total below', 'user,wait_ms\na,30\nb,50\nGrand total,80\n', 'wait'],
     ['a sum below without a word for it', 'user,wait_ms\na,30\nb,50\n,80\n', 'wait'],
   ])('may have %s', (_, text, column) => expect(seconds(text, column)).toEqual([0.03, 0.05]))

@@ -16,7 +16,7 @@ import type { LogOptions } from '../inputs/measurements/logs/log-format.ts'
 import { asTable, findLog, type FoundLog } from '../inputs/measurements/logs/read-log.ts'
 import type { LogField, RequestLog } from '../inputs/measurements/logs/request-log.ts'
 import { withSeconds } from '../inputs/table/date-times.ts'
-import { isValue, namesInComment, studyTable, withoutTotals } from '../inputs/table/study-table.ts'
+import { hasHeader, namesInComment, studyTable, withoutTotals } from '../inputs/table/study-table.ts'
 import { readSiteFile } from '../inputs/topology/read-sites.ts'
 
 /** Finds the text of a file by its path; undefined when there is none. */
@@ -150,10 +150,11 @@ const withCondition = /^(.*\S)\s+where\s+(\S.*?)\s*={1,2}\s*(["']?)(.*)\3$/i
 /** Recognises the summaries of wrk, autocannon, oha and k6, which have no column of single requests. */
 const summary = /^ +\d+ threads and \d+ connections|"(?:pipelining|requestsPerSec|root_group)":/m
 
-/** A table whose first row may or may not be its header. */
 interface DataTable {
   readonly table: Table
-  /** The header if it is not. */
+  /** Whether the cells of the first row show that it is the header. */
+  readonly hasHeader: boolean
+  /** The header if the first row is not. */
   readonly names: TableRow
 }
 
@@ -165,12 +166,13 @@ function dataTable(text: string, path: string): DataTable {
   const table = studyTable(text, (line, problem) => new RangeError(`${path}:${line}: ${problem}`))
   if (table.length === 0) throw new RangeError(`${path} is empty`)
   const first = rowOf(table, 0)
-  return { table, names: namesInComment(text, first) ?? { cells: first.cells.map(() => ''), line: first.line } }
+  const names = namesInComment(text, first) ?? { cells: first.cells.map(() => ''), line: first.line }
+  return { table, hasHeader: hasHeader(table), names }
 }
 
 /** @throws RangeError when the table has no such column, or several and none is named */
 function columnOf(
-  { table, names }: DataTable,
+  { table, names, ...found }: DataTable,
   path: string,
   called: string | undefined,
   base: string | undefined,
@@ -178,10 +180,9 @@ function columnOf(
 ): Column {
   const first = rowOf(table, 0)
   const [, name = called, by, , wanted] = withCondition.exec(called ?? '') ?? []
-  // A value may be equal to the number by which its column is asked for.
+  // The row `route,200,404` looks like those below it. Whoever names one of its cells states that it is the header.
   const isNumbered = /^\d+$/.test(name ?? '') && Number(name) <= first.cells.length
-  const isNamed = name !== undefined && !isNumbered && findColumn(first.cells, name, base) >= 0
-  const isHeader = isNamed || !first.cells.some(isValue)
+  const isHeader = found.hasHeader || (name !== undefined && !isNumbered && findColumn(first.cells, name, base) >= 0)
   const header = isHeader ? first : names
   const all = isHeader ? skipRows(table, 1) : table
   const index = placeOf(header.cells, path, name, base)

@@ -19,6 +19,7 @@ import {
   withHead,
 } from '../../../analysis/csv/table-cells.ts'
 import type { Fail } from '../../../analysis/text-of-file.ts'
+import { hasValue } from '../../../models/framework/parameters/data/cells.ts'
 import { columnName, isUnit } from '../../../models/framework/parameters/data/column-name.ts'
 import { caught, ValueProblem } from '../../../models/framework/values/value-problem.ts'
 import { dimensions, readingOf } from '../../../models/framework/values/units.ts'
@@ -113,6 +114,21 @@ function sizeOfUnit(unit: string, base: string): number {
   if (typeof scale !== 'object') return NaN
   const { numerator = 1, exponent = 0, denominator = 1 } = scale
   return Number(`${numerator}e${exponent}`) / denominator
+}
+
+/**
+ * Whether the first row is the header: it has no value, or it has a name above a column of values. Other names may then
+ * be numbers, as the percentiles in `time,rps,50%,95%` or the status codes in `time,200,404`.
+ */
+export function hasHeader(table: Table): boolean {
+  const [first, ...others] = rowsOf({ ...table, length: Math.min(table.length, headRows) })
+  const isPresent = (text: string): boolean => hasValue({ text, line: 0 })
+  const isMeasure = (cell: string): boolean => isValue(cell) && !cell.endsWith('%')
+  const isAboveValues = (cell: string, column: number): boolean => {
+    const below = others.map(({ cells }) => cells[column] ?? '').filter(isPresent)
+    return isPresent(cell) && !isMeasure(cell) && below.length > 0 && below.every(isMeasure)
+  }
+  return !first!.cells.some(isValue) || first!.cells.some(isAboveValues)
 }
 
 /** Whether a cell is a number, with a unit or without, a date or a time: no name of a column. */
