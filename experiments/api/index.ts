@@ -32,7 +32,7 @@ import {
 import { withFileWarnings } from './file-warnings.ts'
 import type { Converters, MeasuredReader } from './results.ts'
 import { checkCount, countLimits } from '../../models/framework/values/limits.ts'
-import { refuseIdle } from '../study/factors/stated-values.ts'
+import { refuseIdle, refuseMissingValues } from '../study/factors/stated-values.ts'
 
 export type { RunRecord, StudyDescription } from '../../analysis/record.ts'
 export type { SummaryRow } from '../../analysis/summary.ts'
@@ -84,6 +84,7 @@ export async function sweep<
   const study = await withFileWarnings(() =>
     typeof given === 'string' ? loadWholeStudy(given) : resolveObject(given as StudyObject, onDisk('.')),
   )
+  refuseMissingValues(...study.variants.map((variant) => variant.study))
   refuseIdle(study)
   const executorOf = async ({ model }: Study): Promise<Executor> =>
     jobs === 1 ? inThisThread((spec) => recordOf(async () => model, spec)) : threads(jobs)

@@ -21,6 +21,15 @@ it('a program is warned once of the columns that are not read', async () => {
   warn.mockRestore()
 })
 
+it('a link without a bandwidth among links that have one needs linkBandwidth', async () => {
+  const links = 'from,to,latency,bandwidth\na,b,1ms,10Mbps\nb,c,1ms,\n'
+  await expect(sweep(study(links))).rejects.toThrow(
+    '1 of its 2 links, such as the link between b and c: give network.linkBandwidth',
+  )
+  for (const linkBandwidth of ['unlimited', '1Gbps'])
+    await expect(sweep(study(links, { linkBandwidth }))).resolves.toBeDefined()
+})
+
 it.each(['latency', 'flows', 'packets'])(
   'a loop delays only the messages within its site, at the level %s',
   async (level) => {

@@ -119,15 +119,9 @@ describe.each(Object.keys(formats))('%s, in any order', (format) => {
 })
 
 describe('the rows of a file', () => {
-  const file = saved(['time (s),work (ms),kind', '2,300,b', '0,100,a', '1,,a', '3,200,b'])
+  const file = saved(['time (s),work (ms),kind', '2,300,b', '0,100,a', '1,200,a', '3,200,b'])
   const latencies = async (fix: object, horizon?: number) =>
     (await requestsOf(pool(fix), horizon)).map(({ latency }) => latency)
-
-  it('get one message for an empty cell', async () => {
-    told.take()
-    await latencies({ arrivalRate: `trace(${file} time)`, blocking: `trace(${file} work)` })
-    expect(told.take()).toEqual([expect.stringMatching(/1 of 4 replayed requests have no value .* get the mean/)])
-  })
 
   it('stay together where only the arrivals are filtered', async () => {
     const fix = { arrivalRate: `trace(${file} time where kind = b)`, blocking: `trace(${file} work)` }
@@ -152,6 +146,52 @@ describe('the rows of a file', () => {
     await expect(swept(pool({ arrivalRate: `trace(${night})` }))).rejects.toThrow(
       ':4: "00:00:01" can be of the same day',
     )
+  })
+})
+
+describe('empty cells', () => {
+  // nginx has answered two of these requests itself.
+  const file = saved(['time (s),upstream (ms),kind', '0,100,a', '3,300,b', '1,-,b', '2,-,a', '4,200,a'])
+  const arrivalRate = `trace(${file} time)`
+  const replayed = async (ifEmpty: string) =>
+    (
+      await requestsOf(
+        pool({ arrivalRate, blocking: `trace(${file} upstream ${ifEmpty})`, class: `trace(${file} kind)` }),
+      )
+    ).map((row) => `${row.start} s: ${row.class} ${Math.round(1000 * row.latency!)} ms`)
+
+  it.each([
+    [{ arrivalRate, blocking: `trace(${file} upstream)` }, /2 of 5 replayed requests have no value.*"or 0".*"or skip"/],
+    [{ blocking: `trace(${file} upstream)` }, /2 of 5 cells .* have no value.*"or 0".*"or skip"/],
+    [{ blocking: `empirical(${file} upstream)` }, /2 of 5 cells .* have no value.*"or 0".*"or skip"/],
+    [{ arrivalRate: `trace(${saved(['time (s)', '0', '-', '2'])})` }, 'After the column, write "or skip"'],
+    [{ arrivalRate, blocking: `trace(${file} time where kind = a)` }, 'Give both the same "where"'],
+  ])('are refused above 1 %%, case %#', (fix, message) => expect(swept(pool(fix))).rejects.toThrow(message))
+
+  it('count as 0 if the study says so', async () => {
+    expect((await replayed('or 0')).join(', ')).toBe(
+      '0 s: a 100 ms, 1 s: b 0 ms, 2 s: a 0 ms, 3 s: b 300 ms, 4 s: a 200 ms',
+    )
+  })
+
+  it('take their rows out of all columns if the study says so', async () => {
+    expect((await replayed('(ms) or skip')).join(', ')).toBe('0 s: a 100 ms, 3 s: b 300 ms, 4 s: a 200 ms')
+  })
+
+  it('do not matter in rows that are not replayed', async () => {
+    const other = saved(['time (s),work (ms),kind', '0,100,a', '1,-,b', '2,300,a'])
+    const rows = await requestsOf(
+      pool({ arrivalRate: `trace(${other} time where kind = a)`, blocking: `trace(${other} work)` }),
+    )
+    expect(rows.map(({ latency }) => latency)).toEqual(close([0.1, 0.3]))
+  })
+
+  it('get the mean and one message up to 1 %', async () => {
+    const long = saved(['time (s),work (ms)', ...Array.from({ length: 100 }, (_, i) => `${i},${i === 7 ? '' : 50}`)])
+    told.take()
+    const rows = await requestsOf(pool({ arrivalRate: `trace(${long} time)`, blocking: `trace(${long} work)` }))
+    expect(rows[7]!.latency).toBeCloseTo(0.05, 9)
+    expect(told.take()).toEqual([expect.stringMatching(/1 of 100 replayed requests have no value .* get the mean/)])
   })
 })
 

@@ -6,6 +6,7 @@ import { spreadWholeSeconds } from '../../../models/framework/parameters/data/wh
 import { largest, smallest } from '../../../models/framework/values/extremes.ts'
 import { arrivalTimes } from '../../../models/framework/parameters/arrivals/arrival-times.ts'
 import { keptNumbers } from '../../../models/framework/parameters/data/input-texts.ts'
+import { mostEmpty } from '../../../models/framework/parameters/data/joined-rows.ts'
 import { findLogOrTraces } from '../../../experiments/inputs/measurements/traces/root-log.ts'
 import { onDisk } from '../../../experiments/study/files/library.ts'
 import { inputReader } from '../../../experiments/study/input-reader.ts'
@@ -63,9 +64,10 @@ export function recordedColumn(file: string, column: string | undefined, options
   const unit = found.unit ?? '1'
   const least = smallest(gaps)
   const most = largest(gaps)
+  const hasGaps = found.missing > mostEmpty * (found.missing + found.numbers.length)
   return {
     name,
-    place: { file, column, given: areArrivals && found.isLog ? undefined : options.unit, unit, areArrivals },
+    place: { file, column, given: areArrivals && found.isLog ? undefined : options.unit, unit, areArrivals, hasGaps },
     values: gaps,
     leftOut: all.length - gaps.length,
     least,

@@ -15,11 +15,13 @@ export interface ColumnSource {
   readonly unit: string
   /** Whether the values are arrival times, so that the distribution is of interarrival times. */
   readonly areArrivals: boolean
+  /** Whether it has so many empty cells that a study must say what they mean. */
+  readonly hasGaps: boolean
 }
 
 /** The recorded values themselves, instead of a distribution. */
-export function fromFile(way: 'empirical' | 'trace', { file, column, given, unit }: ColumnSource): string {
-  return `${way}(${referenceText({ path: file, name: column, unit: given }, unit)})`
+export function fromFile(way: 'empirical' | 'trace', { file, column, given, unit, hasGaps }: ColumnSource): string {
+  return `${way}(${referenceText({ path: file, name: column, unit: given }, unit)}${hasGaps ? ' or skip' : ''})`
 }
 
 /** The study line that sets this distribution: most models call the parameter `size` or, for times, `service`. */

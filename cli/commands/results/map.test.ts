@@ -36,7 +36,7 @@ describe('a map', () => {
       `system:
   clients: { part: open-clients, rate: 100/s, size: deterministic(460B), calls: web }
   web: { part: station, work: 1ms }
-network: { topology: line.gml, place: { clients: Bern, web: Graz }, replySize: deterministic(85B), level: packets }
+network: { topology: line.gml, linkBandwidth: unlimited, place: { clients: Bern, web: Graz }, replySize: deterministic(85B), level: packets }
 run: { warmUp: 1s, horizon: 101s, replications: 2 }
 ${map()}`,
     )
@@ -87,7 +87,7 @@ ${map()}`,
   })
 
   it('follows new coordinates without a run, whose ids and results stay', async () => {
-    const study = `${chord}network: { topology: moved.gml }\n${map()}`
+    const study = `${chord}network: { topology: moved.gml, linkBandwidth: unlimited }\n${map()}`
     writeFileSync(at('moved.gml'), gml(7))
     await sweep('moved', study)
     const before = text('moved/charts/map.svg')
@@ -103,7 +103,8 @@ ${map()}`,
 
   it('has a panel for each variant, and is reproduced from its results alone', async () => {
     writeFileSync(at('gone.gml'), gml(7))
-    const variants = 'variants: { Ring: {}, Alps: { network: { topology: gone.gml, linkLatency: null } } }\n'
+    const variants =
+      'variants: { Ring: {}, Alps: { network: { topology: gone.gml, linkBandwidth: unlimited, linkLatency: null } } }\n'
     await sweep('variants', chord + ring + variants + map(', facet: variant'))
     expect(text('variants/charts/map.svg')).toMatch(/>Ring<.*>site1<.*>Alps<.*>Bern</s)
     for (const name of ['gone.gml', 'variants.yaml']) rmSync(at(name))
@@ -124,7 +125,7 @@ ${map()}`,
 
   it('keeps names as text', async () => {
     writeFileSync(at('names.gml'), gml(7, '<i>$a_1$&amp;'))
-    await sweep('names', `${chord}network: { topology: names.gml }\n${map()}`)
+    await sweep('names', `${chord}network: { topology: names.gml, linkBandwidth: unlimited }\n${map()}`)
     expect(text('names/charts/map.svg')).toContain('>&lt;i&gt;$a_1$&amp;</text>')
   })
 

@@ -84,6 +84,14 @@ it.each([
   expect(err.includes('error: latency needs a unit')).toBe(isRefused)
 })
 
+it('refuses a column of times without a unit if they are implausible, and proposes one that is accepted', async () => {
+  write('bare.csv', 'n,work\n1,9\n2,30\n')
+  const run = (work: string) => runHere('run', study(system('rate: 5/s', `part: station, work: ${work}`)))
+  const [, proposed = ''] = /needs a unit: write (.*?), or/.exec((await run('empirical(bare.csv work or 0)')).err) ?? []
+  expect(proposed).toBe('empirical(bare.csv work (ms) or 0)')
+  expect((await run(proposed)).err).not.toContain('unit')
+})
+
 it.each([
   ['box.calls++', true],
   ['box.calls', false],

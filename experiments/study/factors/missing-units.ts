@@ -3,6 +3,7 @@ import { resolvedPoint } from '../../../models/framework/model/resolve.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import type { Values } from '../../../models/framework/model/load.ts'
 import { meanTime } from '../../../models/framework/values/durations.ts'
+import { withMissingUnit } from '../../../models/framework/parameters/data/data-column.ts'
 import type { PlannedStudy } from '../planned.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
 
@@ -21,27 +22,30 @@ const purposes = {
 
 /**
  * The times and bandwidths that have no unit, and are implausible in the base unit or overload their part.
- * @param hasNoUnit by the name of a parameter
+ * @param written what the user has written for a parameter
  */
 export function missingUnits(
   { model, points, description }: PlannedStudy,
-  hasNoUnit: (name: string) => boolean,
+  written: (name: string) => unknown,
 ): { name: string; text: string }[] {
   const suspects = Object.keys(model.parameters).filter(
-    (name) => ['s', 'bit/s'].includes(model.parameters[name]!.unit) && hasNoUnit(name),
+    (name) => ['s', 'bit/s'].includes(model.parameters[name]!.unit) && isBare(written(name)),
   )
   const resolved = suspects.length === 0 ? [] : points.map((point) => resolvedPoint(model, point))
   return suspects.flatMap((name) => {
-    const ask = (meant: string, written: string) => ({
+    const ask = (meant: string, literal: string) => ({
       name,
-      text: `${name} needs a unit: write ${meant}, or ${written} if you mean that.`,
+      text: `${name} needs a unit: write ${meant}, or ${literal} if you mean that.`,
     })
     if (model.parameters[name]!.unit === 'bit/s') {
       const low = resolved.map((p) => Number(p[name])).find((rate) => rate > 0 && rate <= implausible.bandwidth)
       return low === undefined ? [] : ask(`${low}Mbps`, `${low}bps`)
     }
     const seconds = secondsOf(resolved.find((p) => isTooLong(model, name, p, description.horizon))?.[name])
-    return seconds < Infinity ? ask(roundedQuantity(seconds / 1000, 's'), `${toDigits(seconds, 3)}s`) : []
+    if (!(seconds < Infinity)) return []
+    const withUnit = [written(name)].flat().map(withMissingUnit).find(Boolean)
+    if (withUnit !== undefined) return ask(withUnit('ms'), withUnit('s'))
+    return ask(roundedQuantity(seconds / 1000, 's'), `${toDigits(seconds, 3)}s`)
   })
 }
 
@@ -67,8 +71,9 @@ function defaultTime({ parameters }: Model, name: string): number {
   return secondsOf(parameter.resolve(parameter.parse(parameter.default)))
 }
 
-/** Whether a value, or one of a list, is a number or a distribution of numbers without a unit. */
+/** Whether a value, or one of a list, is a number, a distribution of numbers or a column of times without a unit. */
 export function isBare(value: unknown): boolean {
   if (Array.isArray(value)) return value.some(isBare)
+  if (withMissingUnit(value) !== undefined) return true
   return typeof value === 'number' || (typeof value === 'string' && /^(?:[a-z-]+\()?[\d.,\s]+\)?$/.test(value))
 }

@@ -9,6 +9,7 @@ import { Place } from '../text/place.ts'
 import { type StudyError, together } from '../text/study-error.ts'
 import type { ResolvedStudy } from '../resolved.ts'
 import { isBare, missingUnits } from './missing-units.ts'
+import { missingValues } from './missing-values.ts'
 
 /** Where a study says something of a parameter, or of a part of its system. */
 export function pathOf({ content, description }: Study, name: string): string[] {
@@ -27,6 +28,11 @@ const statedIn = ({ content, description }: Study): string[] => [
 /** Where a study gives a parameter without a unit; undefined if it does not. */
 const barePathOf = (study: Study, name: string): string[] | undefined =>
   [pathOf(study, name), name.split('.')].find((path) => path.length > 0 && isBare(new Place(study.source, path).value))
+
+function bareValueOf(study: Study, name: string): unknown {
+  const path = barePathOf(study, name)
+  return path && new Place(study.source, path).value
+}
 
 /**
  * Whether a setting without effect is a mistake. It is none if it is the default anyway, or if an option has turned off
@@ -63,11 +69,23 @@ export function refuseIdle(whole: ResolvedStudy, options: readonly string[] = []
   )
 }
 
-/** @throws {StudyError} for a time or a bandwidth without a unit that is implausible in the base unit */
-export function refuseMissingUnits(...studies: readonly Study[]): void {
+/** @throws {StudyError} for values that a file lacks, and that the study does not state either */
+export function refuseMissingValues(...studies: readonly Study[]): void {
   refuse(
     studies.flatMap((study) =>
-      missingUnits(study, (name) => barePathOf(study, name) !== undefined).map(({ name, text }) =>
+      missingValues(study, (name) => statedIn(study).includes(name)).map(({ name, text }) =>
+        study.source.error(pathOf(study, name), text),
+      ),
+    ),
+  )
+}
+
+/** @throws {StudyError} for a missing value, and for a time or a bandwidth without a unit that is implausible in the base unit */
+export function refuseMissingUnits(...studies: readonly Study[]): void {
+  refuseMissingValues(...studies)
+  refuse(
+    studies.flatMap((study) =>
+      missingUnits(study, (name) => bareValueOf(study, name)).map(({ name, text }) =>
         study.source.error(barePathOf(study, name)!, text),
       ),
     ),
@@ -107,10 +125,9 @@ export function refuseMistakes(setting: SingleRunStudy, from?: Study, searched?:
       (searched === undefined || one.cause !== searched) &&
       (one.name in given || (inStudy?.some(({ name }) => name === one.name) ?? true)),
   )
-  const [bare] = missingUnits(setting, (name) =>
-    name in given ? isBare(given[name]) : from !== undefined && barePathOf(from, name) !== undefined,
-  )
-  const mistake = bare ?? idle
+  const [bare] = missingUnits(setting, (name) => (name in given ? given[name] : from && bareValueOf(from, name)))
+  const [missing] = missingValues(setting, (name) => stated.includes(name))
+  const mistake = missing ?? bare ?? idle
   if (mistake === undefined) return
   if (from === undefined || mistake.name in given) throw new Error(mistake.text)
   throw from.source.error(barePathOf(from, mistake.name) ?? pathOf(from, mistake.name), mistake.text, 'key')

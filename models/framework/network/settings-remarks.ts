@@ -18,12 +18,6 @@ const mostSearched = 100
 
 export function ineffectiveKeys({ sim, processors, settings: s }: Observed): Remark[] {
   const remarks: Remark[] = []
-  const links = s.sites.links ?? []
-  const open = links.filter(([, , [, bandwidth]]) => bandwidth === null).length
-  if (open > 0 && open < links.length && s.linkBandwidth === Infinity) {
-    const text = `${open} of the ${links.length} links have no bandwidth, and are taken as unlimited. Give network.linkBandwidth.`
-    remarks.push({ kind: 'unrealistic', subject: 'network.linkBandwidth', text })
-  }
   for (const [i, { at = 0 }] of s.faults.entries()) {
     const text = `faults[${i}] has no effect: it begins at ${at} s, after the run has ended.`
     if (at > sim.now) remarks.push({ kind: 'ineffective', subject: `faults[${i}]`, text })

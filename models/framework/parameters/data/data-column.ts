@@ -210,29 +210,68 @@ export function namedColumn(text: string, base: string, areArrivals = false): Na
 
 /**
  * Reads a column of a file, in the base unit: `waits.csv service`. Its numbers become an input of the run, and nothing else of the file.
+ * `or 0` after it counts empty cells as 0, and `or skip` leaves out their rows.
  * @param areArrivals see `FileReader`
  * @returns what stands for them in the value of a parameter, such as `waits.csv-service@0123456789abcdef`
  * @throws RangeError with what is wrong
  */
 export function columnValue(text: string, base: string, areArrivals = false): string {
   if (isReadColumn(text)) return text
-  return oncePerFile(columnReference(text, base)!.path, [text, base, areArrivals], () => {
-    const named = namedColumn(text, base, areArrivals)
-    const { path, unit, column } = named
+  const [, reference = text, ifEmpty] = withEmptyRule.exec(text) ?? []
+  if (areArrivals && ifEmpty === '0')
+    throw new RangeError('an arrival without a time cannot count as 0: write "or skip"')
+  const given = columnReference(reference, base)!
+  const value = oncePerFile(given.path, [text, base, areArrivals], () => {
+    const named = namedColumn(reference, base, areArrivals)
+    const { path, name, unit, column } = named
     // A unit that the log did not take is checked against its cells.
     const seconds = base === 's' && (unit === undefined || column.name === 'latency') ? column.seconds : undefined
     const numbers = seconds ?? numbersByRow(column, path, base, unit)
-    if (base === 's' && seconds === undefined) doubtSeconds(named)
+    const lacksUnit = base === 's' && seconds === undefined && hasBareTimes(named)
+    if (lacksUnit && (unit ?? column.unitWarning) === undefined)
+      tellOfFile(
+        `${path}: times without a unit are read in seconds; to state the unit, write for example ${referenceText({ path, name, unit: 'ms' }, 's')}.`,
+      )
     if (areArrivals && seconds === undefined && !column.areArrivals) spreadWholeSeconds(numbers, path)
-    return valueOfRows(named, numbers)
+    // With other words for its empty cells, a column is another input.
+    const called = ifEmpty === undefined ? named : { ...named, name: `${name ?? 'values'} or ${ifEmpty}` }
+    const complete = ifEmpty === '0' ? withZeros(numbers) : numbers
+    return valueOfRows(called, complete, { skipsEmpty: ifEmpty === 'skip', lacksUnit })
   })
+  if (given.unit === undefined && rowsOfColumns.get(value)!.lacksUnit) columnsWithoutUnit.add(text)
+  else columnsWithoutUnit.delete(text)
+  return value
+}
+
+/** `log.csv upstream or 0`: a column, and what its empty cells mean. */
+const withEmptyRule = /^(.*\S)\s+or\s+(0|skip)$/
+
+function withZeros(numbers: Float64Array): Float64Array {
+  const complete = sharedNumbers(numbers.length)
+  numbers.forEach((number, row) => (complete[row] = isNumber(number) ? number : 0))
+  return complete
+}
+
+/** The names of the columns of times, as they were last read, for which nobody states a unit. */
+const columnsWithoutUnit = new Set<string>()
+
+/** If a distribution as a user wrote it has read such a column, a function that writes it with a unit. */
+export function withMissingUnit(given: unknown): ((unit: string) => string) | undefined {
+  const [, way, inside = ''] = form.exec(typeof given === 'string' ? given : '') ?? []
+  if (!columnsWithoutUnit.has(inside)) return undefined
+  const [, reference = inside] = withEmptyRule.exec(inside) ?? []
+  return (unit) => `${way}(${reference} (${unit})${inside.slice(reference.length)})`
 }
 
 /**
  * What stands for the numbers of a column, which `joinedRows` can put in the order of another.
  * @param numbers of each row; NaN where it has none
  */
-export function valueOfRows(named: NamedColumn, numbers: Float64Array, more?: Pick<Rows, 'areClasses'>): string {
+export function valueOfRows(
+  named: NamedColumn,
+  numbers: Float64Array,
+  more?: Pick<Rows, 'areClasses' | 'skipsEmpty' | 'lacksUnit'>,
+): string {
   const { cells, name, header } = named.column
   const lines = new Int32Array(cells.length)
   for (let row = 0; row < cells.length; row++) lines[row] = lineAt(cells, row)
@@ -241,14 +280,13 @@ export function valueOfRows(named: NamedColumn, numbers: Float64Array, more?: Pi
   return value
 }
 
-/** Warns that times are read in seconds where nothing says their unit. */
-function doubtSeconds({ path, name, unit, column }: NamedColumn): void {
+/** Whether a column has durations whose unit neither its cells nor its name state. */
+function hasBareTimes({ path, unit, column }: NamedColumn): boolean {
   const isBareTime = (cell: Cell): boolean =>
     cell.seconds === undefined && hasNoUnit(cell.text) && Number(cell.text) !== 0
-  const bare = (unit ?? column.unitWarning) === undefined ? findValue(column.cells, isBareTime) : undefined
-  if (bare === undefined || secondsSince1970(Number(bare.text)) > 0 || unitIn(column, path, 's') !== undefined) return
-  const example = referenceText({ path, name, unit: 'ms' }, 's')
-  tellOfFile(`${path}: times without a unit are read in seconds; to state the unit, write for example ${example}.`)
+  if (unitIn(column, path, 's', unit !== undefined) !== undefined) return false
+  const bare = findValue(column.cells, isBareTime)
+  return bare !== undefined && !(secondsSince1970(Number(bare.text)) > 0)
 }
 
 /** Whether the text stands for a column that has been read. */

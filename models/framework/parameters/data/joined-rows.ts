@@ -2,9 +2,10 @@
  * Keeps the rows of a trace together. A column is stored without its empty cells, and arrival times are sorted. So the
  * columns that a model replays from one file are put into one order: that of its arrival times, or else of its rows.
  * A row is known by its line in the file, whichever reader has found it.
+ * A request whose cell is empty gets the mean of the column. `missingCells` finds the columns in which that is too frequent.
  */
 import { getOrInsert } from '../../values/maps.ts'
-import { numbersOfValue, numbersValue, sharedNumbers, tellOfFile } from './input-texts.ts'
+import { keptNumbers, numbersOfValue, numbersValue, sharedNumbers, tellOfFile } from './input-texts.ts'
 
 /** A column, and where its numbers are in their file. */
 export interface Rows {
@@ -18,26 +19,48 @@ export interface Rows {
   readonly lines: Int32Array
   /** Whether the numbers stand for classes, of which 0 is the most frequent. */
   readonly areClasses?: boolean
+  /** Whether the study says `or skip`: a row with an empty cell is then left out of all columns that are replayed. */
+  readonly skipsEmpty?: boolean
+  /** Whether these are times whose unit the file does not state. */
+  readonly lacksUnit?: boolean
 }
 
 /** By the value that stands for a column. Only the process that has read the file knows them, and needs to. */
 export const rowsOfColumns = new Map<string, Rows>()
 
-/** The columns that a value replays, such as `log.csv-work@0123456789abcdef`. */
-const replayed = (value: unknown): string[] =>
-  typeof value === 'string' ? (value.match(/(?<=trace\()[^\s(),]+@[0-9a-f]{16}/g) ?? []) : []
+/** The columns that a value replays or draws from, such as `log.csv-work@0123456789abcdef`. */
+const columnsIn = (value: unknown, form: 'trace' | 'empirical'): string[] =>
+  typeof value === 'string' && value.includes('@')
+    ? (value.match(new RegExp(String.raw`(?<=${form}\()[^\s(),]+@[0-9a-f]{16}`, 'g')) ?? [])
+    : []
+
+/** What stands for other numbers of the same column. */
+const withNumbers = (column: string, numbers: Float64Array, suffix = ''): string =>
+  numbersValue(column.slice(0, column.lastIndexOf('@')) + suffix, numbers)
 
 /** The same for `log.csv` and `./log.csv`. */
 const fileAt = (path: string): string => new URL(path, 'file:///study/folder/').href
 
-/** Reports the cells that a column is stored without. */
-export function tellOfEmptyCells(column: string): void {
+/** Largest share of the cells of a column that may lack a value, unless the study says what they mean. */
+export const mostEmpty = 0.01
+
+const skipAdvice = '"or skip" to leave out their rows'
+const emptyAdvice = `After the column, write "or 0" to count them as 0, or ${skipAdvice}.`
+
+/** The cells that a column is stored without, unless the study has asked for that. */
+function emptyCells(column: string): { readonly text: string; readonly share: number } | undefined {
   const rows = rowsOfColumns.get(column)
-  if (rows === undefined) return
+  if (rows === undefined || rows.skipsEmpty) return undefined
   const { path, heading, numbers } = rows
   const empty = numbers.length - numbersOfValue(column)!.length
-  if (empty > 0)
-    tellOfFile(`${path}: ${empty} of ${numbers.length} cells of "${heading}" have no value and are left out.`)
+  const text = `${path}: ${empty} of ${numbers.length} cells of "${heading}" have no value`
+  return empty === 0 ? undefined : { text, share: empty / numbers.length }
+}
+
+/** Reports the cells that a column is stored without. */
+export function tellOfEmptyCells(column: string): void {
+  const empty = emptyCells(column)
+  if (empty !== undefined) tellOfFile(`${empty.text} and are left out.`)
 }
 
 /** A column that a parameter replays. */
@@ -47,48 +70,102 @@ interface Trace extends Rows {
   readonly areArrivals: boolean
 }
 
+type Values = Readonly<Record<string, unknown>>
+
+const tracesIn = (values: Values, isArrivals: (name: string) => boolean): Trace[] =>
+  Object.keys(values).flatMap((name) =>
+    columnsIn(values[name], 'trace').flatMap((column): Trace[] =>
+      rowsOfColumns.has(column) ? [{ ...rowsOfColumns.get(column)!, name, column, areArrivals: isArrivals(name) }] : [],
+    ),
+  )
+
+const ofSameFile = (traces: readonly Trace[], { path }: Trace): Trace[] =>
+  traces.filter((one) => fileAt(one.path) === fileAt(path))
+
+/** By the value of a joined column in which too many requests have got the mean: what the user has to state. */
+const overfilled = new Map<string, string>()
+
 /**
  * The traces of a design point that must change, so that the i-th value of each belongs to the i-th request.
  * @param isArrivals whether a parameter takes arrival times
  */
-export function joinedRows(
-  values: Readonly<Record<string, unknown>>,
-  isArrivals: (name: string) => boolean,
-): Record<string, string> {
+export function joinedRows(values: Values, isArrivals: (name: string) => boolean): Record<string, string> {
   if (rowsOfColumns.size === 0) return {}
-  const traces = Object.keys(values).flatMap((name) =>
-    replayed(values[name]).flatMap((column): Trace[] =>
-      rowsOfColumns.has(column) ? [{ ...rowsOfColumns.get(column)!, name, column, areArrivals: isArrivals(name) }] : [],
-    ),
+  const given = tracesIn(values, isArrivals)
+  const traces = given.map((trace) =>
+    ofSameFile(given, trace)
+      .filter(({ skipsEmpty }) => skipsEmpty)
+      .reduce(withoutEmptyRows, trace),
   )
   const changes: Record<string, string> = {}
-  for (const trace of traces.filter(({ areArrivals }) => !areArrivals)) {
-    const { name, column, path, heading } = trace
-    const ofFile = traces.filter((one) => fileAt(one.path) === fileAt(path))
-    const leader = leaderOf(trace, ofFile)
-    const found =
-      leader &&
-      getOrInsert(
-        getOrInsert(joined, trace.lines, () => new WeakMap()),
-        leader.lines,
-        () => inOrderOf(leader, trace),
-      )
-    if (!leader || !found) {
-      tellOfEmptyCells(column)
-      continue
-    }
-    changes[name] = (changes[name] ?? String(values[name])).replace(column, found.column)
-    if (found.empty > 0)
-      tellOfFile(
-        `${path}: ${found.empty} of ${found.count} replayed requests have no value of "${heading}", and get the mean of that column.`,
-      )
-    // A class may replay its own rows only.
-    if (found.absent > 0 && (trace.areClasses || !ofFile.some(({ areClasses }) => areClasses)))
-      tellOfFile(
-        `${path}: ${name} lacks ${found.absent} of the ${found.count} rows that ${leader.name} replays, so these requests do not get a value of their own. Give both the same "where".`,
-      )
+  for (const [i, trace] of traces.entries()) {
+    const { name } = trace
+    const column = trace.areArrivals ? trace.column : joinedColumn(trace, ofSameFile(traces, trace))
+    changes[name] = (changes[name] ?? String(values[name])).replace(given[i]!.column, column)
   }
   return changes
+}
+
+/** What stands for the numbers of a trace in the order of its leader. */
+function joinedColumn(trace: Trace, ofFile: readonly Trace[]): string {
+  const { name, path, heading } = trace
+  const leader = leaderOf(trace, ofFile)
+  const found = leader && joinedOnce(leader, trace)
+  if (!leader || !found) {
+    tellOfEmptyCells(trace.column)
+    return trace.column
+  }
+  const { column, count, empty } = found
+  const emptyText = `${path}: ${empty} of ${count} replayed requests have no value of "${heading}"`
+  if (empty > 0) tellOfFile(`${emptyText}, and get the mean of that column.`)
+  if (empty > mostEmpty * count) overfilled.set(column, `${emptyText}. ${emptyAdvice}`)
+  // A class may replay its own rows only.
+  const absent = trace.areClasses || !ofFile.some(({ areClasses }) => areClasses) ? found.absent : 0
+  const absentText = `${path}: ${name} lacks ${absent} of the ${count} rows that ${leader.name} replays, so these requests do not get a value of their own. Give both the same "where".`
+  if (absent > 0) tellOfFile(absentText)
+  if (absent > mostEmpty * count) overfilled.set(column, absentText)
+  return column
+}
+
+/**
+ * The parameters whose columns lack too many values, each with a sentence that says what to state.
+ * @param values of a design point, after `joinedRows`
+ */
+export function missingCells(values: Values, isArrivals: (name: string) => boolean): { name: string; text: string }[] {
+  if (rowsOfColumns.size === 0) return []
+  const traces = tracesIn(values, isArrivals)
+  const isJoined = (trace: Trace): boolean => {
+    const leader = trace.areArrivals ? undefined : leaderOf(trace, ofSameFile(traces, trace))
+    return leader !== undefined && joinedOnce(leader, trace) !== null
+  }
+  return Object.keys(values).flatMap((name) => {
+    const alone = traces.filter((trace) => trace.name === name && !isJoined(trace)).map(({ column }) => column)
+    const advice = isArrivals(name) ? `After the column, write ${skipAdvice}.` : emptyAdvice
+    const leftOut = [...alone, ...columnsIn(values[name], 'empirical')]
+      .map(emptyCells)
+      .flatMap((empty) => (empty !== undefined && empty.share > mostEmpty ? `${empty.text}. ${advice}` : []))
+    const filled = columnsIn(values[name], 'trace').flatMap((column) => overfilled.get(column) ?? [])
+    return [...leftOut, ...filled].map((text) => ({ name, text }))
+  })
+}
+
+/** By the lines of a column and of one that skips rows: what stands for the rest. */
+const shortened = new WeakMap<Int32Array, WeakMap<Int32Array, string>>()
+
+/** A trace without the rows in which another has no value. */
+function withoutEmptyRows(trace: Trace, skipping: Trace): Trace {
+  const bySkipping = getOrInsert(shortened, trace.lines, () => new WeakMap())
+  const column = getOrInsert(bySkipping, skipping.lines, () => {
+    const partners = byLine(trace, skipping) ?? byPosition(trace, skipping)
+    const isKept = (_: number, row: number): boolean => !Number.isNaN(skipping.numbers[partners?.[row] ?? -1])
+    const numbers = keptNumbers(trace.numbers, isKept)
+    if (numbers === trace.numbers) return trace.column
+    const present = keptNumbers(numbers, (number) => !Number.isNaN(number))
+    const value = withNumbers(trace.column, present, '-kept')
+    rowsOfColumns.set(value, { ...rowsOfColumns.get(trace.column)!, numbers, lines: trace.lines.filter(isKept) })
+    return value
+  })
+  return { ...trace, ...rowsOfColumns.get(column)!, column }
 }
 
 /** The trace of the same file whose order another one follows; undefined if it keeps its own. */
@@ -115,6 +192,13 @@ interface Joined {
 /** By the lines of a column and of its leader: all design points share the result. */
 const joined = new WeakMap<Int32Array, WeakMap<Int32Array, Joined | null>>()
 
+const joinedOnce = (leader: Trace, trace: Trace): Joined | null =>
+  getOrInsert(
+    getOrInsert(joined, trace.lines, () => new WeakMap()),
+    leader.lines,
+    () => inOrderOf(leader, trace),
+  )
+
 /** A column with a number for each row of another, in its order; null if their rows cannot be paired. */
 function inOrderOf(leader: Trace, trace: Trace): Joined | null {
   const own = numbersOfValue(trace.column)!
@@ -134,8 +218,7 @@ function inOrderOf(leader: Trace, trace: Trace): Joined | null {
     else if (Number.isNaN(number)) empty++
     numbers[i] = number === undefined || Number.isNaN(number) ? mean : number
   })
-  const column = numbersValue(trace.column.slice(0, trace.column.lastIndexOf('@')), numbers)
-  return { column, count: order.length, empty, absent }
+  return { column: withNumbers(trace.column, numbers), count: order.length, empty, absent }
 }
 
 /** For each row of the leader, the row of a column on the same line, or -1; undefined if they have no line in common. */
