@@ -1,6 +1,7 @@
 import exp from '@stdlib/math-base-special-exp'
 import ln from '@stdlib/math-base-special-ln'
 import { type Flag, flagWith } from './flags.ts'
+import { functionOfMeans } from './function-of-means.ts'
 import type { MetricDescription, RunRecord } from './record.ts'
 import { pairsOf, type Reduction } from './reduction.ts'
 import { controlledMean } from './statistics/variance-reduction.ts'
@@ -24,6 +25,7 @@ import { largest, smallest } from '../models/framework/values/extremes.ts'
  * How an estimate was made: `replication-t` mean of replications with Student's t interval; `antithetic-t` the same of antithetic
  * pairs; `controlled-t` the same, corrected by control variates; `pooled+jackknife-t` quantile
  * of the observations of all runs, jackknifed over the runs; `wilson` probability over runs; `ratio-of-totals` over runs;
+ * `jackknife-t` function of the means of the runs, jackknifed over the runs;
  * `order-statistics` quantile of the runs with a distribution-free interval; `exact` a value that is derived from the
  * parameters alone; `theory` a closed form.
  */
@@ -34,6 +36,7 @@ export const summaryMethods = [
   'pooled+jackknife-t',
   'wilson',
   'ratio-of-totals',
+  'jackknife-t',
   'order-statistics',
   'exact',
   'theory',
@@ -47,6 +50,7 @@ export const intervalWords: Readonly<Record<SummaryMethod, string>> = {
   'controlled-t': 'Student t over replications, with control variates',
   'pooled+jackknife-t': 'quantiles pooled over replications, jackknife over replications',
   'ratio-of-totals': 'ratio of totals over replications',
+  'jackknife-t': 'function of the means, jackknife over replications',
   wilson: 'Wilson over replications',
   'order-statistics': 'order statistics over replications',
   exact: 'none for values derived from parameters',
@@ -167,11 +171,21 @@ function controlled(
 
 /** @param single the runs themselves, where `runs` are averages of several */
 function ofReplications(
-  { name, pooledWith = name, of: observed = pooledWith, quantile, proportion, ratio }: MetricDescription,
+  metric: MetricDescription,
   runs: readonly RunRecord[],
   confidence: number,
   single: readonly RunRecord[] = runs,
 ): Estimate {
+  const { name, pooledWith = name, of: observed = pooledWith, quantile, proportion, ratio } = metric
+  const ofMeans = functionOfMeans(metric, runs)
+  if (ofMeans !== undefined) {
+    const { estimate, replicates } = ofMeans
+    const count = replicates.length
+    // Without one of the runs, a denominator may be 0.
+    const halfWidth = replicates.every(Number.isFinite) ? meanInterval(replicates, confidence).halfWidth : NaN
+    const mean = Number.isFinite(estimate) ? estimate : NaN
+    return around({ count, mean, halfWidth }, 'jackknife-t', { count, infinite: 0 })
+  }
   const sketches = quantile === undefined ? [] : sketchesOf(observed, runs)
   if (quantile !== undefined && sketches.length > 0)
     return pooledEstimate(sketches, quantile, confidence, valuesOf(name, single), pooledWith !== name)
@@ -251,16 +265,19 @@ export function pooledEstimate(
 
 /**
  * The finished runs of one design point, in which a ratio of totals has the ratio plus the run's scaled residual as its response
- * (delta method). A t-test of these is one of the ratio. A ratio stays as it is if a run lacks one of its terms.
+ * (delta method). A t-test of these is one of the ratio. A function of means has the replicates of its jackknife.
+ * A metric stays as it is if a run lacks one of its terms.
  */
-export function linearised({ name, ratio }: MetricDescription, runs: readonly RunRecord[]): readonly RunRecord[] {
+export function linearised(metric: MetricDescription, runs: readonly RunRecord[]): readonly RunRecord[] {
+  const { name, ratio } = metric
+  const withValues = (value: (run: number) => number): RunRecord[] =>
+    runs.map((run, i) => ({ ...run, responses: { ...run.responses, [name]: value(i) } }))
+  const replicates = functionOfMeans(metric, runs)?.replicates.filter(Number.isFinite)
+  if (replicates?.length === runs.length) return withValues((run) => replicates[run]!)
   if (ratio === undefined) return runs
   const [over, under] = ratio.map((term) => runs.map(({ responses }) => responses[term] ?? NaN))
   const per = moments(under!).mean
   const whole = moments(over!).mean / per
   if (!Number.isFinite(whole)) return runs
-  return runs.map((run, i) => ({
-    ...run,
-    responses: { ...run.responses, [name]: whole + (over![i]! - whole * under![i]!) / per },
-  }))
+  return withValues((run) => whole + (over![run]! - whole * under![run]!) / per)
 }

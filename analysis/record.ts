@@ -185,7 +185,12 @@ export interface Derivation {
   readonly isMultiple?: true
   /** Present where it divides by metrics. Its `ratio` then names two responses that are computed with it. */
   readonly isRatio?: true
+  /** Present where it divides by metrics more than once: the arithmetic that is applied to the means of its terms. */
+  readonly ofMeans?: Arithmetic
 }
+
+/** A term by its position in an expression, from 0, or an operation on two parts of the expression. */
+export type Arithmetic = number | readonly [sign: string, left: Arithmetic, right: Arithmetic]
 
 /** When a run is measured, in simulated seconds. */
 export interface RunWindow {

@@ -17,6 +17,7 @@ export const isUnrecovered = ({ remarks = [] }: RunRecord, metric: string): bool
 /** Whether a time is of the jobs of a level, class or part, or of the requests that succeed. A run may simply have none. */
 const isOfSomeJobs = (metric: MetricDescription): boolean =>
   metric.name.includes('.') ||
+  metric.derived?.ofMeans !== undefined ||
   (metric.optional ?? metric.by ?? metric.class ?? metric.success ?? metric.failure ?? metric.ratio) !== undefined
 
 /** The runs of a design point in which a metric, or a time that it is derived from, may not have ended. */

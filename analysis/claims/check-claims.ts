@@ -475,7 +475,8 @@ function knownOf(
   // Without a steady state, or with too few observations, a summary has flags but no estimate.
   const given = row !== undefined && Number.isFinite(row.low) ? row : undefined
   const isPooled =
-    given !== undefined && (isSelection || ['pooled+jackknife-t', 'ratio-of-totals'].includes(given.method))
+    given !== undefined &&
+    (isSelection || ['pooled+jackknife-t', 'ratio-of-totals', 'jackknife-t'].includes(given.method))
   const estimate = isPooled ? given.estimate : mean
   const shown = { low: estimate - halfWidth, high: estimate + halfWidth }
   const { low, high } = isPooled || given?.method === 'wilson' ? given : shown

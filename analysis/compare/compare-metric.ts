@@ -314,5 +314,5 @@ export function replicates(metric: MetricDescription, runs: readonly RunRecord[]
   }
   const linear = linearised(metric, runs)
   const values = linear.map((run) => run.responses[name] ?? NaN)
-  return { values, method: linear === runs ? 'replication-t' : 'ratio-of-totals' }
+  return { values, method: linear === runs ? 'replication-t' : metric.ratio ? 'ratio-of-totals' : 'jackknife-t' }
 }

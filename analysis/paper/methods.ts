@@ -229,6 +229,7 @@ const methodWords: Readonly<Record<SummaryMethod, string>> = {
   'ratio-of-totals': 'Student t for means',
   'controlled-t': 'Student t for means with control variates',
   'pooled+jackknife-t': 'jackknife for pooled quantiles',
+  'jackknife-t': 'jackknife for functions of means',
   'order-statistics': 'order statistics for quantiles over runs',
   wilson: 'Wilson for shares of runs',
   exact: '',

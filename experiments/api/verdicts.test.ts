@@ -5,7 +5,6 @@ import { compareRuns } from '../../analysis/compare/compare.ts'
 import { unansweredOf } from '../../analysis/flags.ts'
 import { arrivals, Resource } from '../../engine/index.ts'
 import { amount, count, defineModel } from '../../models/framework/model/definition.ts'
-import { lintSummary } from '../checks/lint/lint.ts'
 import { runSteps } from '../../extensions/capacity/search/find-cheapest.ts'
 import { criterionOf } from '../../extensions/capacity/search/question.ts'
 import { SequentialTest } from '../../extensions/capacity/search/sequential-test.ts'
@@ -266,8 +265,18 @@ describe("a study's own ratio", () => {
     expect(['each > 85', 'api.failed < 1 / 85'].map((claim) => check(results, claim).verdict)).toEqual(['FAIL', 'FAIL'])
   })
 
-  it('gets a warning if it has several denominators', async () => {
-    const study = await read(system(10, { api }, { metrics: { sum: '1 / api.failed + 1 / users.success' } }))
-    expect(lintSummary(study, '', []).map(({ code }) => code)).toEqual(['mean-of-ratios'])
+  it('with several denominators is the function of the means, with a jackknife interval', async () => {
+    const metrics = { each: '1 / api.failed', sum: '1 / api.failed + 1 / users.success' }
+    const results = await sweep(system(10, { api }, { metrics, run: { warmUp: 1, horizon: 31, replications: 100 } }))
+    const mean = (name: string): number => results.runs.reduce((sum, run) => sum + run.responses[name]!, 0) / 100
+    const { estimate, low, high, method } = results.estimate('sum')
+    expect([estimate, method]).toEqual([
+      expect.closeTo(1 / mean('api.failed') + 1 / mean('users.success')),
+      'jackknife-t',
+    ])
+    expect(low < 65 + 65 / 64 && high > 65 + 65 / 64).toBe(true)
+    // The second term hardly varies, and for a ratio the jackknife approaches the delta method.
+    expect((high! - low!) / (results.estimate('each').high! - results.estimate('each').low!)).toBeCloseTo(1, 1)
+    expect(['sum > 85', 'sum < 85'].map((claim) => check(results, claim).verdict)).toEqual(['FAIL', 'PASS'])
   })
 })

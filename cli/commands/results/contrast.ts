@@ -83,7 +83,9 @@ async function contrast(given: string, options: ContrastOptions): Promise<void> 
   if (!isForPeople) print('A pipe or a file gets base units, for scripts. A terminal shows units that fit, such as ms.')
   const isPooled = (name: string): boolean =>
     study.metrics.some(
-      (one) => one.name === name && (one.quantile ?? one.ratio ?? one.derived?.isMultiple) !== undefined,
+      (one) =>
+        one.name === name &&
+        (one.quantile ?? one.ratio ?? one.derived?.isMultiple ?? one.derived?.ofMeans) !== undefined,
     )
   const pooled = [...new Set(found.map(({ metric }) => metric))].filter(isPooled)
   if (pooled.length > 0) note(`Means of the runs' own values, not pooled as in summary.csv: ${pooled.join(', ')}.`)

@@ -16,14 +16,7 @@ import { didYouMean } from '../../../models/framework/values/suggest.ts'
 import type { Study } from '../../study/study.ts'
 import { beyondCalibration, designRules } from './design-rules.ts'
 import { chartRules } from './chart-rules.ts'
-import {
-  factorWithoutEffect,
-  hiddenEffect,
-  meanOfRatios,
-  noUnit,
-  resultRules,
-  uncachedPrompts,
-} from './result-rules.ts'
+import { factorWithoutEffect, hiddenEffect, noUnit, resultRules, uncachedPrompts } from './result-rules.ts'
 import { failureKind } from './failure-kinds.ts'
 import { loadLength } from './load-length.ts'
 import { missedTheoryRule } from './missed-theory.ts'
@@ -127,7 +120,6 @@ export function lintSummary(
     loadLength,
     failureKind,
     factorWithoutEffect,
-    meanOfRatios,
     missedTheoryRule,
     unusedControl,
     hiddenEffect,

@@ -17,7 +17,6 @@ import { isMap } from '../../study/text/place.ts'
 import type { Study } from '../../study/study.ts'
 import { missedTheory } from './missed-theory.ts'
 import { fewOf, type LintRule, pointText } from './rule.ts'
-import { isMeanOfRatios } from '../../study/metrics/read-derived-metrics.ts'
 import { chartedMetrics } from '../../../analysis/chart/by-key.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
 import { bareLimits, limitsInOtherUnits } from '../../study/metrics/claim-limits.ts'
@@ -93,19 +92,6 @@ export const latencyOfFew: LintRule = {
   },
 }
 
-export const meanOfRatios: LintRule = {
-  code: 'mean-of-ratios',
-  severity: 'warning',
-  why: 'The mean of the ratios of single runs is biased, and its interval does not show that.',
-  find({ study: { model, description } }, report) {
-    for (const { name } of description.metrics.filter((metric) => isMeanOfRatios(model, metric)))
-      report(
-        ['metrics', name],
-        `${name} divides by metrics more than once, which biases its mean; make each ratio a metric of its own.`,
-      )
-  },
-}
-
 /** Efficiency relative to plain runs below which antithetic pairs or control variates count as harmful. */
 const harmful = 0.8
 
@@ -157,7 +143,6 @@ export const resultRules: readonly LintRule[] = [
   },
   factorWithoutEffect,
   latencyOfFew,
-  meanOfRatios,
   harmfulReduction,
   {
     code: 'short-run',

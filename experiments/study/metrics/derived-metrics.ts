@@ -3,7 +3,14 @@
  * percentiles they are never saved with a run, so one can be added or changed without simulating again.
  */
 import { withPercentiles } from '../../../analysis/percentiles.ts'
-import type { MetricDescription, RunRecord, StudyDescription } from '../../../analysis/record.ts'
+import { termName } from '../../../analysis/function-of-means.ts'
+import type {
+  Arithmetic,
+  Derivation,
+  MetricDescription,
+  RunRecord,
+  StudyDescription,
+} from '../../../analysis/record.ts'
 import { numberOf } from '../expression/expression-functions.ts'
 import { readTree, type Tree } from '../expression/expression-tree.ts'
 import { compile, type Run, type Scope } from '../expression/expression.ts'
@@ -22,7 +29,7 @@ export const computedOf = (
 
 /** Whether a derived metric has a value in each interval of a time series, which it lacks if it needs all runs at once. */
 export const hasSeries = ({ derived }: ComputedMetric): boolean =>
-  derived !== undefined && derived.overRuns === undefined && derived.isRatio !== true
+  derived !== undefined && (derived.overRuns ?? derived.isRatio ?? derived.ofMeans) === undefined
 
 /** The responses that hold the numerator and the denominator of a study's own ratio. No metric can have such a name. */
 export const termsOf = (name: string): [string, string] => [`numerator of ${name}`, `denominator of ${name}`]
@@ -49,6 +56,26 @@ function fractionOf(tree: Tree, names: readonly string[]): Fraction {
   }
 }
 
+/** The arithmetic of an expression, and its terms: the largest parts that are no sum, difference, product or quotient. */
+export function arithmeticOf(tree: Tree): { arithmetic: Arithmetic; terms: Tree[] } {
+  const terms: Tree[] = []
+  const of = (part: Tree): Arithmetic =>
+    isArithmetic(part) ? [String(part.token.value), of(part.operands[0]!), of(part.operands[1]!)] : terms.push(part) - 1
+  return { arithmetic: of(tree), terms }
+}
+
+/** Computes the responses from which a metric is estimated, if its own values are not. */
+function termsIn(name: string, { isRatio, ofMeans }: Derivation, tree: Tree, names: readonly string[]): Terms {
+  if (isRatio) {
+    const fraction = fractionOf(tree, names)
+    return (scope) => fraction(scope).map((value, i) => [termsOf(name)[i]!, value])
+  }
+  const terms = ofMeans === undefined ? [] : arithmeticOf(tree).terms.map((term) => compile(term, { names }))
+  return (scope) => terms.map((compute, i) => [termName(name, i), numberOf(compute(scope)) ?? NaN])
+}
+
+type Terms = (scope: Scope) => [response: string, value: number][]
+
 /** Restores the terms of a study's own ratios, which are no columns of `runs.csv`. */
 export function withRatioTerms(study: StudyDescription, runs: readonly RunRecord[]): RunRecord[] {
   const ratios = new Map<string, MetricDescription[]>()
@@ -60,7 +87,8 @@ export function withRatioTerms(study: StudyDescription, runs: readonly RunRecord
         ? !(name in responses)
         : pointStudy.parameters.some((one) => one.name === name) && (parameters[name] ?? '') === ''
     return pointStudy.metrics.filter(
-      ({ derived }) => derived?.isRatio && !wordsIn(derived.expression).some(({ text }) => isLost(text)),
+      ({ derived }) =>
+        (derived?.isRatio || derived?.ofMeans) && !wordsIn(derived.expression).some(({ text }) => isLost(text)),
     )
   }
   return runs.map((run) =>
@@ -81,7 +109,7 @@ function sumsOf({ responses }: RunRecord, names: readonly string[]): Scope {
   return Object.fromEntries(names.map((name) => [name, sumOf(name)]))
 }
 
-const compiled = new WeakMap<object, { value: Run; fraction: Fraction | undefined }>()
+const compiled = new WeakMap<object, { value: Run; terms: Terms }>()
 
 /** A run with the values of these metrics. A derived one has none if the run lacks a metric that it uses. */
 export function withComputed(record: RunRecord, metrics: readonly ComputedMetric[] = []): RunRecord {
@@ -100,14 +128,13 @@ export function withComputed(record: RunRecord, metrics: readonly ComputedMetric
     if (!compiled.has(derived)) {
       const names = [...Object.keys(run.parameters), ...derived.uses]
       const tree = readTree(derived.expression, names)
-      compiled.set(derived, { value: compile(tree, { names }), fraction: derived.isRatio && fractionOf(tree, names) })
+      compiled.set(derived, { value: compile(tree, { names }), terms: termsIn(name, derived, tree, names) })
     }
     const scope = derived.sums === undefined ? values : { ...values, ...sumsOf(run, derived.sums) }
     const isSeen = derived.uses.every((used) => !Number.isNaN(scope[used] ?? NaN))
     const value = isSeen ? (numberOf(compiled.get(derived)!.value(scope)) ?? NaN) : NaN
     responses[name] = Number.isNaN(value) ? null : value
-    const terms = isSeen ? compiled.get(derived)!.fraction?.(scope) : undefined
-    if (terms !== undefined) for (const [i, term] of termsOf(name).entries()) responses[term] = terms[i]!
+    if (isSeen) Object.assign(responses, Object.fromEntries(compiled.get(derived)!.terms(scope)))
   }
   return { ...run, responses }
 }

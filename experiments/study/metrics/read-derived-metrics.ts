@@ -5,7 +5,7 @@
  * This file reads the key `metrics`: expressions of metrics and parameters, which `derived-metrics.ts` computes for
  * each run. The estimate is their mean over the runs, unless `median`, `percentile`, `min` or `max` encloses the whole
  * expression. An expression that divides by a metric is a ratio of totals, because the mean of the runs' own ratios is
- * biased. `sum` adds up the levels of a metric by a key. A value of `derive` that a chart, a claim or `measure` names becomes such a metric too.
+ * biased; with several such divisions it is computed from the means of its terms. `sum` adds up the levels of a metric by a key. A value of `derive` that a chart, a claim or `measure` names becomes such a metric too.
  * @module
  */
 import type { MetricDescription } from '../../../analysis/record.ts'
@@ -25,7 +25,7 @@ import type { Place } from '../text/place.ts'
 import { clash, reservedColumns } from '../factors/read-free-factors.ts'
 import type { StudyContent } from '../schema/schema.ts'
 import { readEach } from '../text/study-error.ts'
-import { hasSeries, isArithmetic, termsOf } from './derived-metrics.ts'
+import { arithmeticOf, hasSeries, isArithmetic, termsOf } from './derived-metrics.ts'
 import { needsOneValue } from '../../../models/framework/metrics/levels.ts'
 
 /** The names of the derived metrics of a study. */
@@ -196,7 +196,10 @@ function describe(
   if (base !== undefined) throw new ExpressionProblem(`values are in base units; write unit: ${base}`, 0)
   if (overRuns !== undefined) return { name, unit, derived: { expression, uses, ...sums, overRuns } }
   const pooled = uses.find((one) => (metricOf(one)!.quantile ?? metricOf(one)!.ratio) !== undefined)
-  if (pooled === undefined && degreesOf(tree, uses)[1] === 1)
+  const [, divisions] = degreesOf(tree, uses)
+  if (pooled === undefined && divisions > 1)
+    return { name, unit, derived: { expression, uses, ...sums, ofMeans: arithmeticOf(tree).arithmetic } }
+  if (pooled === undefined && divisions === 1)
     return { name, unit, ratio: termsOf(name), derived: { expression, uses, ...sums, isRatio: true } }
   if (pooled === undefined) return { name, unit, ...key, derived: { expression, uses, ...sums } }
   if (uses.length === 1 && isMultiple(tree, pooled))
@@ -212,12 +215,6 @@ function degreesOf(tree: Tree, metrics: readonly string[]): [over: number, under
   const [c, d] = degreesOf(tree.operands[1]!, metrics)
   const sign = tree.token.value
   return sign === '/' ? [a + d, b + c] : [sign === '*' ? a + c : Math.max(a + d, c + b), b + d]
-}
-
-/** Whether a study's own metric divides by metrics more than once, so that it is a mean of the runs' own ratios. */
-export function isMeanOfRatios(model: Model, { derived }: MetricDescription): boolean {
-  if (derived === undefined || derived.overRuns !== undefined) return false
-  return degreesOf(readTree(derived.expression, namesOf(model, derived.expression)), derived.uses)[1] > 1
 }
 
 /** A parameter that counts things, such as servers, is a plain number. */
