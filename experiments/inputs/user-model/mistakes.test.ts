@@ -76,6 +76,10 @@ it.each([
     'const one = { jobs: [] }; if (one.jobs > 1) return',
     '"jobs" is an object, and no number. Use one of its fields: length',
   ],
+  ...[
+    'if (start < 2) yield* store.put(1); const late = yield* sim.within(1, store.get()); if (!late) return',
+    'if (start > 1) yield* store.put(1); const item = yield* sim.within(0.9, store.get()); if (!item) return',
+  ].map((body) => [body, 'after a time-out, sim.within gives timedOut']),
   ['clearTimeout(setTimeout(() => {}, 1))', 'setTimeout waits in real time'],
   ['const counts = {}, key = "a"; counts[key]++', '"a" has no value yet, so this gives NaN'],
   ['const one = { a: 1 }; one.total += one.a', '"total" has no value yet'],
@@ -203,10 +207,6 @@ it.each([
   ['const waiting = [step()]; waiting.shift()', 'model.ts:12: no generator that is made here ever begins'],
   ['try { start.a.b } catch {}', 'model.ts:12: this catch swallows an error of the program'],
   ['yield* sim.within(50, step())', 'model.ts:12: within is given 50 s, which is longer than the run'],
-  [
-    'if (start < 2) yield* store.put(1); const item = yield* sim.within(1, store.get()); if (!item) return',
-    'model.ts:12: after a time-out, sim.within gives timedOut',
-  ],
   ...['got', 'inTime', 'admission'].map((name) => [
     `const ${name} = yield* sim.within(5, step()); if (!${name}) return`,
     'model.ts:12: after a time-out, sim.within gives',

@@ -35,6 +35,8 @@ export interface CheckedPlace extends Partial<FieldRead> {
 }
 
 const asGenerator = 'Declare the process with function*, and wait with yield*.'
+const timedOutIsTrue =
+  'after a time-out, sim.within gives timedOut, which counts as true. Test for it with === timedOut.'
 
 const remedies = {
   wait: (what: string) =>
@@ -194,13 +196,13 @@ export class Checks implements ProgramChecks {
     if (!value) return value
     const seen = this.tests.get(index) ?? new Set()
     this.tests.set(index, seen.add(value === timedOut))
-    return seen.size > 1 ? this.testedResult(value, index) : value
+    if (seen.size > 1) this.report(index, 'mistake', timedOutIsTrue)
+    return value
   }
 
-  /** The same for what is known to come from `within`, and is taken for a success. */
+  /** The same for what is known to come from `within`. If that gives an item, the test is true whatever happens. */
   testedResult<T>(value: T, index: number): T {
-    const text = 'after a time-out, sim.within gives timedOut, which counts as true. Test for it with === timedOut.'
-    this.report(index, 'suspect', text)
+    this.report(index, value && value !== timedOut ? 'mistake' : 'suspect', timedOutIsTrue)
     return value
   }
 
@@ -321,7 +323,8 @@ export class Checks implements ProgramChecks {
   }
 
   private report(index: number, kind: Problem['kind'], text: string): void {
-    if ((this.found.get(index)?.kind ?? 'cause') === 'cause') this.found.set(index, { kind, text })
+    const before = this.found.get(index)?.kind ?? 'cause'
+    if (before === 'cause' || (before === 'suspect' && kind === 'mistake')) this.found.set(index, { kind, text })
   }
 
   private isSilenced(index: number): boolean {
