@@ -36,7 +36,7 @@ describe('an estimate beside a closed form', () => {
     )
     const texts = findings.map(({ text }) => text).join('\n')
     expect(texts).toContain(
-      'The closed form lies outside the interval at 1 point: the runs are too short for meanWait. Use a longer horizon',
+      'The closed form of meanWait lies outside the interval at 1 point. The runs are too short: use a longer horizon',
     )
     expect(texts).not.toContain('replications')
   })

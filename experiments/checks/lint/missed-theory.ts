@@ -135,7 +135,7 @@ export function missedFormulas(
 export const missedTheoryRule: LintRule = {
   code: 'missed-theory',
   severity: 'warning',
-  why: 'A mean far from the closed-form value suggests that the run ends before steady state; more replications do not remove this bias.',
+  why: 'A mean far from the closed-form value comes from a mistake in the model or the formula, or from runs that end before steady state; more replications do not remove it.',
   find({ study, results }, report) {
     if (results === undefined) return
     if (hasFormulas(study.model)) {
@@ -145,7 +145,12 @@ export const missedTheoryRule: LintRule = {
     const rows = missedTheory(withoutShort(study, results.summary))
     const points = new Set(rows.map(({ point }) => point)).size
     const metrics = fewOf([...new Set(rows.map(({ metric }) => metric))])
-    const text = `The closed form lies outside the interval at ${many(points, 'point')}: the runs are too short for ${metrics}. Use a longer horizon, unless the formula is an approximation.`
-    if (points > 0) report(runPath(study, 'horizon'), text)
+    // Bundled models and the formulas of systems are validated, which leaves only the length of the runs.
+    const isOwn = study.model.program !== undefined && study.model.system === undefined
+    const cause = isOwn
+      ? 'Nothing shows that the runs are too short, so the model or the formula is wrong, or the formula is an approximation.'
+      : 'The runs are too short: use a longer horizon, unless the formula is an approximation.'
+    const text = `The closed form of ${metrics} lies outside the interval at ${many(points, 'point')}. ${cause}`
+    if (points > 0) report(isOwn ? [] : runPath(study, 'horizon'), text)
   },
 }
