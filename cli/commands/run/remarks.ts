@@ -51,9 +51,9 @@ function withoutLengthAdvice(run: RunRecord, hasCollapsed: boolean): RunRecord {
 /** Whether a remark already says that the run is too short, or that an estimate is biased. */
 const isShortOrBiased = ({ kind, biases }: RunRemark): boolean => kind === 'short' || Boolean(biases)
 
-/** Warns of the parts that are known to be overloaded before any run. */
+/** Warns of the parts that are known to be overloaded before any run. Load shedding is left to the remarks of the runs. */
 export function warnOfOverloads(study: SingleRunStudy): void {
-  const texts = overloadsInRun(study)
+  const texts = overloadsInRun(study, false)
   const isTooMany = hasServices(study.model) && texts.length > mostOverloads
   const rest = isTooMany ? texts.splice(overloadsListed) : []
   texts.forEach((text) => warn(text))

@@ -156,3 +156,20 @@ export default defineModel({
 `
   expect((await runHere('run', write('slip.ts', text))).err).toMatch(message)
 })
+
+it.each([
+  ['admission: ./shed.ts', /server sheds load: it rejects 6\d % of 1\d\d\/s\. \(/],
+  ['queueLimit: 10', /server is overloaded: 1\d\d\/s arrive/],
+])('reports the measured rate at a part whose rejections prevent further calls: %s', async (limit, warning) => {
+  const head = "import { admission, definePolicy } from 'meanwhile/policies'"
+  write('shed.ts', `${head}\nexport default definePolicy(admission, (_job, server) => server.waiting < 10)`)
+  // 300/s would arrive if every first call were admitted.
+  const file = study(`system:
+  clients: { part: open-clients, rate: 150/s, calls: web }
+  web: { part: station, servers: unlimited, work: 0, calls: [{ to: server, times: 2 }] }
+  server: { part: station, servers: 3, work: 44ms, ${limit} }
+measure: [server.calls]`)
+  const { err } = await runHere('sweep', file, '--jobs', '1', '--out', join(folder.path, limit.slice(0, 5)))
+  expect(err).toMatch(warning)
+  expect(err).not.toContain('300/s')
+})

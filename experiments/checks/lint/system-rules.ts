@@ -7,8 +7,9 @@ import { describeOverload } from '../../../models/framework/systems/capacity/tel
 import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'
 import type { SingleRunStudy } from '../../study/run-settings/single-run.ts'
 import { describeLinkLoad, overloadedLinks } from '../../../models/framework/systems/capacity/link-loads.ts'
+import { pointId } from '../../study/design/run-id.ts'
 import type { Study } from '../../study/study.ts'
-import { pointText, type LintRule } from './rule.ts'
+import { pointText, type LintRule, type StudyResults } from './rule.ts'
 import { percent } from '../../../models/framework/values/numbers.ts'
 import { keyOf } from '../../../models/parts/setting-of.ts'
 
@@ -20,6 +21,23 @@ const isUnexpectedIn =
   ({ until }: Overload): boolean =>
     description.terminating !== true || until === undefined
 
+/** Relative distance from which a measured arrival rate replaces the predicted rate. */
+const notableDistance = 0.05
+
+/** A lasting overload with the arrival rate of the runs: rejections and bottlenecks upstream lower it, and retries raise it. */
+function asMeasured(overload: Found, results: StudyResults | undefined): Found {
+  const { part, point, comes, does, from, until, lasts, isClosed, isHidden, sheds } = overload
+  if ((from ?? until ?? lasts ?? isClosed ?? isHidden ?? sheds) !== undefined) return overload
+  const id = pointId(point, results?.description.added)
+  const row = results?.summary.find(
+    (one) => one.point === id && one.metric === `${part}.calls` && one.method !== 'theory',
+  )
+  const measured = row?.estimate ?? NaN
+  return measured > does && Math.abs(measured / comes - 1) > notableDistance
+    ? { ...overload, comes: measured }
+    : overload
+}
+
 /** Reports overloaded parts of a system: first those that the model predicts, then those seen only in the runs. */
 export const overloadedPart: LintRule = {
   code: 'overloaded-part',
@@ -28,12 +46,14 @@ export const overloadedPart: LintRule = {
   find({ study, results }, report) {
     const { horizon } = study.description
     if (study.rules.stated.terminating) return
-    const found = study.points.flatMap((point) =>
+    const predicted = study.points.flatMap((point) =>
       (study.model.overloads?.(resolvedPoint(study.model, point), horizon) ?? []).map((one): Found => ({
         point,
         ...one,
       })),
     )
+    // The runs say how much of its load a part sheds.
+    const found = predicted.filter(({ sheds }) => !(sheds && results?.overloaded))
     const known = Map.groupBy(found, ({ part }) => part)
     for (const [part, points] of Map.groupBy(found.filter(isUnexpectedIn(study)), (one) => one.part)) {
       // `enough` is the size that the part would need.
@@ -42,7 +62,10 @@ export const overloadedPart: LintRule = {
         points: ` at ${points.length} of ${study.points.length} design points`,
         worst: ` at ${pointText(study, worst.point)}`,
       }
-      report(pathOf(study, part), describeOverload(worst, worst.point, study.points.length === 1 ? undefined : where))
+      report(
+        pathOf(study, part),
+        describeOverload(asMeasured(worst, results), worst.point, study.points.length === 1 ? undefined : where),
+      )
     }
     const links = (study.model.system?.network ? study.points : []).flatMap((point) => {
       const p = resolvedPoint(study.model, point)
@@ -100,12 +123,13 @@ export const cpuUnit: LintRule = {
 type Setting = Pick<SingleRunStudy, 'model' | 'values' | 'description' | 'accepted'>
 
 /** Warnings about the parts that are predicted to be overloaded in a single run; none if its study accepts the rule. */
-export function overloadsInRun({ model, values, description, accepted = [] }: Setting): string[] {
+export function overloadsInRun({ model, values, description, accepted = [] }: Setting, withShedding = true): string[] {
   if (model.overloads === undefined || accepted.includes(overloadedPart.code)) return []
   const resolved = resolvedPoint(model, values)
   return model
     .overloads(resolved, description.horizon)
     .filter(isUnexpectedIn({ description }))
+    .filter(({ sheds }) => withShedding || !sheds)
     .map((one) => describeOverload(one, values))
 }
 

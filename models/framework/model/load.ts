@@ -62,6 +62,8 @@ export interface Flow {
    * holds only while no part is saturated. Default false.
    */
   readonly isLimited?: boolean
+  /** @internal Whether an admission policy sheds its load, so that an overload is intended. Default false. */
+  readonly sheds?: boolean
   /** For a part that chooses among this many services, where a job goes; undefined if unknown. */
   readonly chooses?: (services: number) => Choice | undefined
   /** For such a part: whether it sends the jobs for a service that is down to the others. Default false. */
@@ -153,6 +155,8 @@ export interface Overload {
   readonly isForAll?: true
   /** Present if closed-loop clients saturate it: they slow down, so no queue grows without bound. */
   readonly isClosed?: true
+  /** @internal Present if the part sheds load. `comes` then counts calls that a rejected job never makes. */
+  readonly sheds?: true
   /** Present if its slots wait for a cache whose hit ratio only a run shows: `does` and `enough` assume that every read hits. */
   readonly isBestCase?: true
 }

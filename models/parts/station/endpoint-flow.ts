@@ -43,4 +43,4 @@ export function copyLimits(p: Values, threads: string): Flow {
 
 /** An admission policy may reject any job at any load, so what a station passes on is not known. */
 export const admissionFlow = (chosen: unknown): Flow =>
-  controlsAdmission(chosen) ? { isLimited: true, passes: 0 } : {}
+  controlsAdmission(chosen) ? { isLimited: true, sheds: true, passes: 0 } : {}

@@ -72,6 +72,7 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
         ...(scheduled === undefined && { lasts: load.peakDuration }),
         ...(!isFull && { isHidden: true as const }),
         ...((!sharesJobs(graph, p, part) || effectiveWith !== undefined) && { isForAll: true as const }),
+        ...(node.flow.sheds && { sheds: true as const }),
         ...(isClosed(peak.worst) && { isClosed: true as const }),
         ...(peak.worst.limits[0]?.heldBy !== 'work' && awaitsCache(node, graph) && { isBestCase: true as const }),
       },

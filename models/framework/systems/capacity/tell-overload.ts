@@ -17,7 +17,11 @@ export function describeOverload(
   const { part, comes: arrivalRate, does: capacity, places: slotsParameter, down, isHidden, isClosed } = overload
   const state = isClosed ? 'saturated' : 'overloaded'
   const is = isHidden ? `would be the next to be ${state}` : `is ${state}`
-  const arrive = isClosed ? 'would arrive without queueing' : 'arrive'
+  const arrive = isClosed
+    ? 'would arrive without queueing'
+    : overload.sheds
+      ? 'would arrive without rejections'
+      : 'arrive'
   const currentSize = [slotsParameter, ...(overload.tightest === undefined ? [] : [overload.tightest.parameter])]
     .map(
       (name) => `${name.startsWith(`${part}.`) ? name.slice(part.length + 1) : name}: ${sizeText(name, p[name] ?? 1)}`,

@@ -151,12 +151,12 @@ export function rejectionWarnings(findings: RunFindings): Remark[] {
   const fails = (name: string): boolean =>
     ['success', 'taskSuccess'].some((metric) => (responses[`${name}.${metric}`] ?? 1) < 1 - notableFraction)
   if (!parts.some(({ name, kind }) => kind.isCalled === false && fails(name))) return []
-  const predicted = new Set(findings.predicted.map(({ part }) => part))
+  const predicted = new Set(findings.predicted.flatMap(({ part, sheds }) => (sheds ? [] : part)))
   return parts.flatMap((node): Remark[] => {
     const {
       name,
       kind,
-      flow: { places: slots, isLimited = false },
+      flow: { places: slots, isLimited = false, sheds = false },
     } = node
     const arrivalRate = responses[`${name}.calls`] ?? 0
     const refused = rejectionRate(name, findings) / arrivalRate
@@ -169,8 +169,11 @@ export function rejectionWarnings(findings: RunFindings): Remark[] {
     const causes = bottlenecksOf(name)
     if (causes.some((part) => predicted.has(part) || !((responses[`${part}.utilisation`] ?? 0) >= fullUtilisation)))
       return []
+    const rejects = `it rejects ${roundedPercent(refused)} of ${toDigits(arrivalRate, 3)}/s.`
+    // Whoever studies load shedding has chosen the capacity.
+    if (sheds) return [{ kind: 'overloaded', subject: name, text: `${name} sheds load: ${rejects}`, causes }]
     const enough = causes.flatMap((part) => sufficientSizeFromRun(part, findings, 1 - refused))
-    const text = `${overloadedBy(name, causes)}: it rejects ${roundedPercent(refused)} of ${toDigits(arrivalRate, 3)}/s. ${describeSufficientSizes(enough, p)}`
+    const text = `${overloadedBy(name, causes)}: ${rejects} ${describeSufficientSizes(enough, p)}`
     return [{ kind: 'overloaded', subject: name, text, causes }]
   })
 }
