@@ -5,6 +5,9 @@ import type { Values } from './changes.ts'
 /** By parameter, the default that is now `auto`. */
 const beforeAuto: Values = { 'network.queue': 100, transferUnit: 'piece', bandwidth: 'uplink-share' }
 
+/** By parameter, the default of release 2.0 that other values now override, as `like: linux` does. */
+const beforeImplied: Values = { 'network.transport': 'datagrams' }
+
 /** The present defaults came together with `shownParameters`. */
 const hasFormerDefaults = ({ shownParameters }: StudyDescription): boolean => shownParameters === undefined
 
@@ -37,5 +40,6 @@ export function withFormerDefaults(
   const former = Object.entries(beforeAuto).filter(
     ([name, value]) => point[name] === 'auto' && fixed[name] === value && counts(name),
   )
-  return { ...point, ...Object.fromEntries(former) }
+  const ofNetwork = Object.entries(beforeImplied).filter(([name, value]) => withEffect && fixed[name] === value)
+  return { ...point, ...Object.fromEntries([...former, ...ofNetwork]) }
 }

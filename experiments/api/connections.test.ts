@@ -5,6 +5,7 @@ import { system } from '../../models/parts/index.ts'
 import raft from '../../models/protocols/raft/model.ts'
 import rpc from '../../models/rpc/retries/model.ts'
 import servers from '../../models/servers/organisation/model.ts'
+import { sweep } from './index.ts'
 
 function run(model: unknown, own: object, network: object, warmUp: number, horizon: number) {
   const keys = Object.entries(network).map(([key, value]) => [`network.${key}`, value])
@@ -210,5 +211,38 @@ describe('Raft', () => {
   it('refuses a size that it could not simulate', () => {
     for (const keys of [{ level: 'packets' }, { packetLoss: 0.01 }])
       expect(() => run(raft, {}, { messageSize: 1e12, ...keys }, 0, 1)).toThrow(/messageSize is 1000 GB.*is 50 GB/)
+  })
+})
+
+describe('a preset brings its transport', () => {
+  const run = { warmUp: 5, horizon: 25, replications: 3 }
+  const lossy = { latency: '10ms', packetLoss: '2%' }
+
+  it.each([
+    [{}, 0.21],
+    [{ transport: 'datagrams' }, 0.11],
+  ])('so that a new connection to Linux costs a round trip, with %o', async (stated, latency) => {
+    const fix = { like: 'linux', arrivalRate: 1, cpu: '2ms', blocking: '8ms', replySize: '1kB' }
+    const results = await sweep({ model: 'servers/organisation', network: { latency: '50ms', ...stated }, fix, run })
+    expect(results.estimate('meanLatency').estimate).toBeCloseTo(latency, 3)
+  })
+
+  it('so that gRPC loses no call with a packet', async () => {
+    const fix = { like: 'grpc', deadline: '2s', arrivalRate: 20 }
+    const results = await sweep({ model: 'rpc/retries', network: lossy, fix, run })
+    expect(results.estimate('success').estimate).toBe(1)
+  })
+
+  it.each([
+    ['nginx', 'tcp'],
+    ['resilience4j', 'datagrams'],
+  ])('in a system too: %s has %s', async (like, transport) => {
+    const system = {
+      clients: { part: 'open-clients', rate: 1, calls: 'retry' },
+      retry: { part: 'retry', like, calls: 'web' },
+      web: { part: 'station' },
+    }
+    const { runs } = await sweep({ system, network: { latency: '1ms' }, run })
+    expect(runs[0]!.parameters['network.transport']).toBe(transport)
   })
 })

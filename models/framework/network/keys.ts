@@ -325,7 +325,7 @@ function linksProblem(use: NetworkUse, s: NetworkSettings): string | undefined {
   if (s.packetLoss > 0 && (s.level === 'latency' || s.level === 'flows') && s.transport !== 'tcp')
     return `network.packetLoss needs the level packets, and network.level is ${s.level}. Remove network.level, set network.transport to tcp, or use network.loss for whole messages.`
   if (s.transport === 'tcp' && s.routes !== 'single')
-    return 'network.routes is equal-cost, which the transport tcp does not have: a connection keeps to one route. Remove one of the two keys.'
+    return 'network.routes is equal-cost, which the transport tcp does not have: a connection keeps to one route. Remove network.routes, or set network.transport to datagrams.'
   if (s.level === 'latency' && use.transfers && hasAccessLinks(s))
     return 'network.level is latency, at which transfers do not share an access link: expected flows or packets.'
   return undefined

@@ -41,6 +41,8 @@ export interface Parameter<T = unknown> {
   readonly inherits?: string
   /** @internal Its default, where the given values of other parameters imply it. */
   implied?(given: Readonly<Record<string, unknown>>): PlainValue
+  /** @internal For `like`: the presets whose products talk over TCP. */
+  readonly overTcp?: readonly string[]
   /** Other parameters that exclude it. If one of them has a value, its default is `none`. */
   readonly yieldsTo?: readonly string[]
   /** What it accepts, as a noun phrase: `an integer >= 1 (unit servers)`. */

@@ -134,9 +134,11 @@ describe('gRPC', () => {
     expect(32.5 * simulate(model, { warmUp: 0, horizon: 32.5 }).responses['web.calls']!).toBeCloseTo(20, 9)
   })
 
-  it('runs on a network, and needs a deadline if that loses messages', async () => {
+  it('runs on a network, and needs a deadline only if that loses datagrams', async () => {
     expect((await run({ 'network.latency': '5ms' }, 2)).success).toBe(1)
-    await expect(run({ 'network.latency': '5ms', 'network.loss': 0.1 }, 2)).rejects.toThrow(/would never end/)
+    const lossy = { 'network.latency': '5ms', 'network.loss': 0.1 }
+    await expect(run(lossy, 2)).resolves.toBeDefined()
+    await expect(run({ ...lossy, 'network.transport': 'datagrams' }, 2)).rejects.toThrow(/would never end/)
   })
 
   it.each([1, 2, 4])('hedges with four attempts among %i servers, of which half fail', (copies) => {

@@ -8,6 +8,7 @@ const envoyBalancing = `${envoyDocs}/intro/arch_overview/upstream/load_balancing
 export const presets: Presets<typeof ownParameters> = {
   nginx: {
     product: 'nginx upstream',
+    transport: 'tcp',
     version: '1.31',
     source: 'https://nginx.org/en/docs/http/ngx_http_upstream_module.html',
     runAgainst: 'nginx 1.22',
@@ -81,6 +82,7 @@ export const presets: Presets<typeof ownParameters> = {
   },
   haproxy: {
     product: 'HAProxy backend with option redispatch',
+    transport: 'tcp',
     version: '3.2',
     source: 'https://docs.haproxy.org/3.2/configuration.html',
     runAgainst: 'HAProxy 2.6',
@@ -137,6 +139,7 @@ export const presets: Presets<typeof ownParameters> = {
   },
   envoy: {
     product: 'Envoy cluster with outlier detection',
+    transport: 'tcp',
     version: 'main branch with always_eject_one_host (2024 or later)',
     source: `${envoyDocs}/api-v3/config/cluster/v3/outlier_detection.proto`,
     sets: {
@@ -224,6 +227,7 @@ export const presets: Presets<typeof ownParameters> = {
   },
   istio: {
     product: 'Istio sidecar without a DestinationRule',
+    transport: 'tcp',
     version: '1.24 or later',
     source: 'https://github.com/istio/istio/blob/master/pilot/pkg/networking/core/cluster_traffic_policy.go',
     sets: {

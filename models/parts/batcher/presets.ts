@@ -3,6 +3,7 @@ import type { Presets } from '../../framework/systems/parts/presets.ts'
 export const presets = {
   kafka: {
     product: 'Apache Kafka producer',
+    transport: 'tcp',
     version: '4.0',
     source: 'https://kafka.apache.org/40/documentation.html#producerconfigs',
     sets: {

@@ -44,6 +44,7 @@ export const presets = {
   },
   hikaricp: {
     product: 'HikariCP connection pool',
+    transport: 'tcp',
     version: '6.0.0',
     source: 'https://github.com/brettwooldridge/HikariCP',
     sets: {
@@ -62,6 +63,7 @@ export const presets = {
   },
   pgbouncer: {
     product: 'PgBouncer, one pool',
+    transport: 'tcp',
     version: '1.25.2',
     source: 'https://www.pgbouncer.org/config.html',
     sets: {
@@ -81,6 +83,7 @@ export const presets = {
   },
   envoy: {
     product: 'Envoy circuit breaker thresholds of an HTTP/1.1 cluster',
+    transport: 'tcp',
     version: '1.17',
     source: 'https://www.envoyproxy.io/docs/envoy/v1.17.2/api-v3/config/cluster/v3/circuit_breaker.proto',
     sets: {
@@ -101,6 +104,7 @@ export const presets = {
   },
   nginx: {
     product: 'nginx limit_conn',
+    transport: 'tcp',
     version: '1.22.1',
     source: 'https://nginx.org/en/docs/http/ngx_http_limit_conn_module.html',
     runAgainst: 'nginx 1.22',
@@ -115,6 +119,7 @@ export const presets = {
   },
   facebook: {
     product: "Facebook's request queue with CoDel and adaptive LIFO",
+    transport: 'tcp',
     version: 'Maurer, Fail at Scale, ACM Queue, 2015',
     source: 'https://queue.acm.org/detail.cfm?id=2839461',
     sets: {

@@ -7,6 +7,7 @@ const cacheAside = 'https://redis.io/docs/latest/develop/use-cases/cache-aside/'
 export const presets = {
   redis: {
     product: 'Redis as a look-aside cache',
+    transport: 'tcp',
     version: '7.4.1',
     source: 'https://github.com/redis/redis/blob/7.4.1/redis.conf',
     sets: {
@@ -54,6 +55,7 @@ export const presets = {
   },
   memcached: {
     product: 'memcached as a look-aside cache',
+    transport: 'tcp',
     version: '1.6.45',
     source: 'https://github.com/memcached/memcached/blob/1.6.45/doc/protocol.txt',
     sets: {
@@ -94,6 +96,7 @@ export const presets = {
   },
   nginx: {
     product: 'nginx proxy_cache',
+    transport: 'tcp',
     version: '1.31.4',
     source: 'https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_cache_path',
     runAgainst: 'nginx 1.22',

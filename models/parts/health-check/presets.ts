@@ -3,6 +3,7 @@ import type { Presets } from '../../framework/systems/parts/presets.ts'
 export const presets = {
   haproxy: {
     product: 'HAProxy check with option httpchk',
+    transport: 'tcp',
     version: '3.2',
     source: 'https://docs.haproxy.org/3.2/configuration.html',
     runAgainst: 'HAProxy 2.6',
@@ -23,6 +24,7 @@ export const presets = {
   },
   kubernetes: {
     product: 'Kubernetes readiness probe',
+    transport: 'tcp',
     version: 'API core/v1',
     source: 'https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/',
     sets: {

@@ -5,6 +5,7 @@ import type { ownParameters } from './parameters.ts'
 export const presets = {
   grpc: {
     product: 'gRPC hedgingPolicy',
+    transport: 'tcp',
     version: 'proposal A6 of 2024-08-23',
     source: 'https://github.com/grpc/proposal/blob/master/A6-client-retries.md',
     sets: {

@@ -95,6 +95,7 @@ const origins: Readonly<Record<keyof Derived, { doc: string; source?: string }>>
 
 const vllm: Preset = {
   product: 'vLLM with your data sheet, or else Llama 3.1 70B on 4 H100',
+  transport: 'tcp',
   version: '2026',
   source: vllmSource,
   sets: {
@@ -118,6 +119,7 @@ function fitted({ model, maxContext, sheet, stepTime, overhead, cv }: Server, or
     .map((name) => [name, { value: name.endsWith('Time') ? time(derived[name]) : derived[name], ...origins[name] }])
   return {
     product: `vLLM with ${model} on ${sheet.gpus} H100`,
+    transport: 'tcp',
     version: vllm.version,
     source: 'https://github.com/inference-sim/inference-sim',
     sets: {
@@ -150,6 +152,7 @@ function onGpus(server: Server, gpus: number): Server {
 export const presets: Presets = {
   hosted: {
     product: 'A hosted LLM API',
+    transport: 'tcp',
     version: 'round figures',
     source: 'https://developers.openai.com/api/docs/guides/latency-optimization',
     sets: {

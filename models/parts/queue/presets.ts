@@ -6,6 +6,7 @@ const rabbitmq = 'https://www.rabbitmq.com/docs/4.2'
 export const presets = {
   sqs: {
     product: 'Amazon SQS standard queue',
+    transport: 'tcp',
     version: 'API 2012-11-05',
     source: `${sqs}/SQSDeveloperGuide/sqs-visibility-timeout.html`,
     sets: {
@@ -39,6 +40,7 @@ export const presets = {
   },
   rabbitmq: {
     product: 'RabbitMQ classic queue with manual acknowledgements',
+    transport: 'tcp',
     version: '4.2',
     source: `${rabbitmq}/confirms`,
     sets: {
@@ -73,6 +75,7 @@ export const presets = {
   },
   kafka: {
     product: 'Apache Kafka topic with one consumer group',
+    transport: 'tcp',
     version: '4.0',
     source: 'https://kafka.apache.org/40/documentation.html#consumerconfigs',
     sets: {

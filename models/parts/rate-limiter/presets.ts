@@ -6,6 +6,7 @@ const gpt4o = 'https://developers.openai.com/api/docs/models/gpt-4o'
 const providers = {
   openai: {
     product: 'OpenAI API, gpt-4o at usage tier 2',
+    transport: 'tcp',
     version: 'documentation of summer 2026',
     source: 'https://developers.openai.com/api/docs/guides/rate-limits',
     sets: {
@@ -39,6 +40,7 @@ const providers = {
   },
   anthropic: {
     product: 'Claude API, Sonnet 5 at the Start tier',
+    transport: 'tcp',
     version: 'documentation of 2026',
     source: 'https://platform.claude.com/docs/en/api/rate-limits',
     sets: {
@@ -63,6 +65,7 @@ const providers = {
 export const presets = {
   nginx: {
     product: 'nginx limit_req',
+    transport: 'tcp',
     version: '1.22.1',
     source: 'https://nginx.org/en/docs/http/ngx_http_limit_req_module.html',
     runAgainst: 'nginx 1.22',
@@ -101,6 +104,7 @@ export const presets = {
   },
   'envoy-adaptive': {
     product: 'Envoy adaptive concurrency filter',
+    transport: 'tcp',
     version: 'API v3',
     source: 'https://www.envoyproxy.io/docs/envoy/latest/configuration/http/http_filters/adaptive_concurrency_filter',
     sets: {

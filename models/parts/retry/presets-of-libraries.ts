@@ -24,6 +24,7 @@ export const libraries = {
   },
   'aws-sdk': {
     product: 'AWS SDK, standard retry mode',
+    transport: 'tcp',
     version: 'botocore 1.43.67',
     source: 'https://github.com/boto/botocore/blob/develop/botocore/retries/standard.py',
     sets: {
@@ -105,6 +106,7 @@ export const libraries = {
   },
   finagle: {
     product: 'Finagle MethodBuilder with the default RetryBudget',
+    transport: 'tcp',
     version: '24.5.0',
     source:
       'https://github.com/twitter/finagle/blob/develop/finagle-core/src/main/scala/com/twitter/finagle/service/RetryBudget.scala',
@@ -163,6 +165,7 @@ const omits =
 export const sdks = {
   openai: {
     product: 'OpenAI SDK for TypeScript',
+    transport: 'tcp',
     version: '7.79.0',
     source: 'https://github.com/openai/openai-node/blob/master/src/client.ts',
     sets: { ...sets, maxRetryAfter: { value: '60s', doc: 'After a retry-after above 60 s, the back-off applies.' } },
@@ -171,6 +174,7 @@ export const sdks = {
   },
   anthropic: {
     product: 'Anthropic SDK for TypeScript',
+    transport: 'tcp',
     version: '1.25.0',
     source: 'https://github.com/anthropics/anthropic-sdk-typescript/blob/main/src/client.ts',
     sets,

@@ -8,6 +8,7 @@ const envoyApi = 'https://www.envoyproxy.io/docs/envoy/latest/api-v3/config'
 export const presets = {
   nginx: {
     product: 'nginx proxy_next_upstream',
+    transport: 'tcp',
     version: '1.31.5',
     source: 'https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_next_upstream',
     runAgainst: 'nginx 1.22',
@@ -42,6 +43,7 @@ export const presets = {
   },
   envoy: {
     product: 'Envoy route with retry_on: 5xx',
+    transport: 'tcp',
     version: 'v3 API',
     source: 'https://www.envoyproxy.io/docs/envoy/latest/configuration/http/http_filters/router_filter',
     sets: {
@@ -86,6 +88,7 @@ export const presets = {
   },
   istio: {
     product: 'Istio sidecar with the default retry policy',
+    transport: 'tcp',
     version: '1.24 or later',
     source: 'https://github.com/istio/istio/blob/master/pilot/pkg/networking/core/route/retry/retry.go',
     sets: {

@@ -155,6 +155,7 @@ const ownParameters = {
 export const parameters = withPresets(ownParameters, {
   linux: {
     product: 'Linux listening socket and client',
+    transport: 'tcp',
     version: '6.5 or later',
     source: 'https://docs.kernel.org/networking/ip-sysctl.html',
     runAgainst: 'Linux',

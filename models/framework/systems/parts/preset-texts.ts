@@ -15,10 +15,12 @@ export interface PresetText {
   readonly omits: string | undefined
 }
 
+const overTcp = { key: 'network.transport', value: 'tcp', doc: 'On a network, it talks over TCP.', source: undefined }
+
 /** The presets of a kind of part or of a model, with their values as people write them. */
 export function presetsOfPart({ parameters }: Pick<PartKind, 'parameters'>): PresetText[] {
   return Object.entries(presetsOf(parameters)).map(
-    ([like, { product, version, source, runAgainst, sets, options = {}, omits }]) => ({
+    ([like, { product, version, source, runAgainst, transport, sets, options = {}, omits }]) => ({
       like,
       heading: `${product} (${version})`,
       source,
@@ -26,10 +28,12 @@ export function presetsOfPart({ parameters }: Pick<PartKind, 'parameters'>): Pre
         runAgainst === undefined
           ? 'Read in its source or documentation, and not run against it.'
           : `Run against ${runAgainst}.`,
-      sets: Object.entries(sets).map(([key, row]) => {
-        const parameter = parameters[key]!
-        return { key, value: parameter.format(parameter.parse(row!.value)), doc: row!.doc, source: row!.source }
-      }),
+      sets: Object.entries(sets)
+        .map(([key, row]): PresetText['sets'][number] => {
+          const parameter = parameters[key]!
+          return { key, value: parameter.format(parameter.parse(row!.value)), doc: row!.doc, source: row!.source }
+        })
+        .concat(transport === undefined ? [] : overTcp),
       options: Object.entries(options),
       omits,
     }),

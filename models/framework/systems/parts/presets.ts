@@ -26,6 +26,8 @@ export interface Preset<Key extends string = string> {
   readonly source: string
   /** The program and version that tests run it against, such as `nginx 1.22`. Default: it was only read. */
   readonly runAgainst?: string
+  /** Present if the product talks over TCP, which then is the default transport of a network. */
+  readonly transport?: 'tcp'
   readonly sets: { readonly [K in Key]?: PresetValue }
   /** Settings of the product that are off by default, each with the keys to write for it: `{ least_conn: 'policy: least-loaded' }`. */
   readonly options?: Readonly<Record<string, string>>
@@ -63,7 +65,9 @@ export function withPresets<const P extends Parameters>(parameters: P, presets: 
     return [key, { ...parameter, defaultBy }]
   })
   const doc = 'Preset: the product whose documented defaults apply to the parameters that are not given.'
-  return { like: { ...choice([noPreset, ...Object.keys(presets)], doc), presets }, ...Object.fromEntries(following) }
+  const overTcp = Object.keys(presets).filter((name) => presets[name]!.transport === 'tcp')
+  const like = { ...choice([noPreset, ...Object.keys(presets)], doc), presets, overTcp }
+  return { like, ...Object.fromEntries(following) }
 }
 
 /** The presets of a part; none if it has no `like`. */
