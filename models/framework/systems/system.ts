@@ -49,6 +49,7 @@ import { isPulled } from './parts/pulled-queues.ts'
 import { metricsOf, ownValues, parametersOf, partsOf, type SystemPart, valuesByClass } from './parts/system-parts.ts'
 import { callsMistake, classProblem } from './parts/check-calls.ts'
 import { perCallerMistake, perCallerProblem } from './parts/per-caller.ts'
+import { holdCallsInPauses } from './parts/pauses.ts'
 import { networkMistake, networkUseOf, placementProblem, Placements } from './parts/placement.ts'
 import { openChannels } from './parts/grpc-channels.ts'
 import { spreadProblem, zoneParameters } from './parts/zones.ts'
@@ -145,6 +146,7 @@ export function modelOfSystem(described: System, kinds: ReadonlyMap<string, Part
       const recoveries = faultSupport?.begin(sim, [...made.values()], p, network)
       spectatorOf(sim)?.parts?.([...made.values()])
       placements?.connect(made.values())
+      if (network === undefined && faults !== undefined) holdCallsInPauses(parts, made, p)
       openChannels(sim, parts, made, p)
       return () => {
         const responses: Record<string, Observed> = {}

@@ -88,8 +88,8 @@ export class Race {
     const { sim, after } = this.rules
     if (after === Infinity) return
     const expire = (): void => {
-      const host = this.job.host
-      if (host?.isPaused === true) return host.whenRunning(() => this.timer === timer && expire())
+      const { machine } = this.job
+      if (machine?.isPaused === true) return machine.whenRunning(() => this.timer === timer && expire())
       this.timer = undefined
       this.sendNext(false)
     }

@@ -57,7 +57,7 @@ export class Tries extends TimedCaller<Host> implements EndListener<Outcome>, Ba
   protected resume(): void {
     const { host, job, p } = this
     const { sim, next } = host
-    if (job.host?.isPaused === true) return this.resumeAfterPause()
+    if (job.machine?.isPaused === true) return this.resumeAfterPause()
     const deadline = this.times?.deadline ?? Infinity
     for (;;) {
       // There was no time for another one, and the caller has waited in vain.
@@ -75,7 +75,7 @@ export class Tries extends TimedCaller<Host> implements EndListener<Outcome>, Ba
   }
 
   private resumeAfterPause(): void {
-    this.job.host!.whenRunning(() => this.done || this.resume())
+    this.job.machine!.whenRunning(() => this.done || this.resume())
   }
 
   /** Takes the outcome of an attempt with a time-out or deadline; `ended` takes that of an attempt without one. */

@@ -27,7 +27,7 @@ export const isPlain = (job: Job): boolean =>
   job.payload === undefined &&
   job.tokens === undefined &&
   job.row === undefined &&
-  job.host === undefined
+  job.machine === undefined
 
 /**
  * Called when a caller abandons its call.
@@ -304,7 +304,7 @@ export abstract class TimedCaller<Host extends CallContext = CallContext> extend
   }
 
   private expire(): void {
-    if (this.job.host?.isPaused === true) return this.expireAfterPause()
+    if (this.job.machine?.isPaused === true) return this.expireAfterPause()
     this.timeOut = -1
     this.abandon(this.host.cancels, true)
     this.notify(this.host.late)
@@ -313,7 +313,7 @@ export abstract class TimedCaller<Host extends CallContext = CallContext> extend
   /** A reply that has arrived earlier in the pause is handled first. */
   private expireAfterPause(): void {
     this.timeOut = held
-    this.job.host!.whenRunning(() => this.timeOut === held && this.expire())
+    this.job.machine!.whenRunning(() => this.timeOut === held && this.expire())
   }
 
   /** Called when the caller itself is cancelled. */

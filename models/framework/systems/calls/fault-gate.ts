@@ -56,7 +56,7 @@ export class FaultGate {
   /** Open while calls and answers get through. */
   readonly way: Gate
   /** Open unless the part is paused. */
-  private readonly running: Gate
+  readonly running: Gate
   /** The calls in progress, which a crash cancels; undefined if no crash can cancel any. */
   private works: Set<Process<Outcome>> | undefined = undefined
   /** Whether every call goes through `pass`, since a later outage affects calls already in progress. */
@@ -109,7 +109,7 @@ export class FaultGate {
     const deliver = (): void => {
       if (gate.downs + gate.cuts > 0) return
       if (gate.pauses === 0) onDelivered()
-      else gate.sim.begin(gate.running[Symbol.iterator](), { ended: deliver })
+      else gate.whenRunning(deliver)
     }
     if (isBack || gate.delays.length === 0) return deliver()
     const delay = gate.delays.reduce((sum, draw) => sum + draw(), 0)
@@ -127,6 +127,11 @@ export class FaultGate {
 
   get isPaused(): boolean {
     return this.pauses > 0
+  }
+
+  /** Performs an action at the end of the present pause. */
+  whenRunning(action: () => void): void {
+    this.sim.begin(this.running[Symbol.iterator](), { ended: action })
   }
 
   /** Whether the part is down and its callers are not told. */

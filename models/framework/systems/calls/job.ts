@@ -1,4 +1,4 @@
-import type { ProcessBody } from '../../../../engine/index.ts'
+import type { Gate, ProcessBody } from '../../../../engine/index.ts'
 import type { Host } from '../../network/host.ts'
 import type { Row } from '../../parameters/data/traced.ts'
 import type { Exchange } from './exchange.ts'
@@ -28,6 +28,13 @@ export interface Tried {
   readonly services: object[]
   /** Set by that balancer with each choice: whether it has a server left, in rotation, that is not in the list. nginx stops retrying when it has none. */
   hasOthers?: boolean
+}
+
+/** @internal A host or, without a network, a part. */
+export interface Pausable {
+  readonly isPaused: boolean
+  /** Performs an action at the end of the pause. */
+  whenRunning(action: () => void): void
 }
 
 /** A request on its way through a system. It has no service time: each station draws its own. */
@@ -77,6 +84,8 @@ export class Job {
   declare exchange: Exchange | undefined
   /** @internal Where it is, if the system has a network. A part that calls nobody sees the host of its caller. */
   declare host: Host | undefined
+  /** @internal Without a network: the gate of the part that has made the call, if that part can be paused. */
+  declare callerGate: (Pausable & { readonly running: Gate }) | undefined
   /** @internal Whether it is a health check, whose reply has no body. */
   declare isProbe: boolean
   /** @internal Present if its clients replay a file. */
@@ -90,6 +99,7 @@ export class Job {
     this.prototype.ahead = undefined
     this.prototype.exchange = undefined
     this.prototype.host = undefined
+    this.prototype.callerGate = undefined
     this.prototype.isProbe = false
     this.prototype.row = undefined
   }
@@ -97,6 +107,11 @@ export class Job {
   constructor(number: number, enteredAt: number) {
     this.number = number
     this.enteredAt = enteredAt
+  }
+
+  /** @internal Whose pauses hold its time-outs and its retries. */
+  get machine(): Pausable | undefined {
+    return this.host ?? this.callerGate
   }
 
   /** Copies the fields that describe the request from another job. */
@@ -117,6 +132,7 @@ export class Job {
     if (job.ahead !== undefined) this.ahead = job.ahead
     if (job.exchange !== undefined) this.exchange = job.exchange
     if (job.host !== undefined) this.host = job.host
+    if (job.callerGate !== undefined) this.callerGate = job.callerGate
     if (job.isProbe === true) this.isProbe = true
     if (job.row !== undefined) this.row = job.row
   }

@@ -61,7 +61,7 @@ export function wireSteps(
 
   function sized(service: Service, size: Law): Service {
     const stream = sim.stream(`${caller}.call sizes`)
-    return new Path(service, (job) => service.call(new Resized(job, size.sample(stream))))
+    return new Path(service, (job) => service.call(new Amended(job, { size: size.sample(stream) })))
   }
 
   /** The job is a new one, so that neither the deadline nor the end of its caller stops it. */
@@ -152,14 +152,14 @@ export class Readdressed extends Job {
   }
 }
 
-/** A job in a call that has a size of its own. The other calls of its caller keep theirs. */
-class Resized extends Readdressed {
+/** A job in a call that has a value of its own, such as its size. The other calls of its caller keep theirs. */
+export class Amended extends Readdressed {
   private readonly whole: Job
 
-  constructor(whole: Job, size: number) {
+  constructor(whole: Job, own: Partial<Pick<Job, 'size' | 'callerGate'>>) {
     super(whole)
     this.whole = whole
-    this.size = size
+    Object.assign(this, own)
   }
 
   /** See `AbandonableCall`. */

@@ -15,11 +15,9 @@ import { amount } from '../../parameters/quantities.ts'
 import type { Remark } from '../../metrics/remarks.ts'
 import { onRunEnd } from '../../metrics/run-end.ts'
 import type { Copies } from '../calls/copies.ts'
-import { poolOf } from '../calls/seen.ts'
 import { Faults, type Faulty } from './faults.ts'
-import { stepsOf } from '../../model/description.ts'
 import type { Values } from '../../model/load.ts'
-import { isService, type SystemPart } from './system-parts.ts'
+import type { SystemPart } from './system-parts.ts'
 import { toDigits } from '../../values/numbers.ts'
 
 /**
@@ -95,7 +93,6 @@ export function addedByFaults(parts: readonly SystemPart[], list: FaultList) {
       const remarks = (): Remark[] =>
         measured.flatMap((name) => (injector.isRecovering(name) ? unrecovered(name, injector.recovery(name)!) : []))
       onRunEnd(sim, { remarks })
-      if (network === undefined) onRunEnd(sim, { remarks: () => callsDuringPauses(parts, p) })
       return () => Object.fromEntries(measured.map((name) => [`${name}.recovery`, injector.recovery(name)]))
     },
   }
@@ -105,22 +102,6 @@ export function addedByFaults(parts: readonly SystemPart[], list: FaultList) {
 function unrecovered(part: string, since: number): Remark {
   const text = `${part} has not recovered by the end of the run: its recovery takes more than ${toDigits(since, 3)} s, if it happens at all.`
   return { kind: 'unrecovered', subject: `${part}.recovery`, text }
-}
-
-/** Only a host holds back the calls and the timers of a paused part. One plain call to a server needs neither. */
-function callsDuringPauses(parts: readonly SystemPart[], p: Values): Remark[] {
-  const paused = activeFaults(p).faults.flatMap(({ kind, parts: names }) => (kind === 'pause' ? names.map(poolOf) : []))
-  const isServer = (name: string): boolean => parts.find((part) => part.name === name)!.kind.isServer === true
-  const goesOn = ({ kind, calls, given }: SystemPart): boolean =>
-    calls.length > 1 ||
-    calls.some(({ to, times = 1 }) => times !== 1 || !isServer(to) || isService(kind)) ||
-    stepsOf(given).some((step) => typeof step !== 'string' && step.timeout !== undefined)
-  return parts
-    .filter((part) => paused.includes(part.name) && goesOn(part))
-    .map(({ name }) => {
-      const text = `While ${name} is paused, its time-outs still expire, and its jobs go on from one call to the next. To hold these too, give the system a network, such as network: { latency: 0.1ms }.`
-      return { kind: 'unrealistic', subject: name, text }
-    })
 }
 
 /** What is wrong with faults of copies by number, once it is known how many there are. */

@@ -164,12 +164,11 @@ describe.each([
     expect([latency(3), latency(4.5), latency(6)]).toEqual([0, 0, 1])
   })
 
-  it('a paused part makes no further call, or the run says so', () => {
+  it('a paused part makes no further call', () => {
     const [a, b] = [0, 1].map(() => ({ part: 'station', work: '1s' }))
     const parts = { clients: client('web'), web: { part: 'station', work: 0, calls: ['a', 'b'] }, a, b }
     const result = run(parts, [{ kind: 'pause', part: 'web', at: 5.5, for: 2.5 }], { network })
-    if (network === undefined) expect(result.remarks).toContain('While web is paused')
-    else expect(result['clients.meanLatency']).toBeCloseTo(4, 9)
+    expect(result['clients.meanLatency']).toBeCloseTo(4, 9)
   })
 })
 
@@ -215,6 +214,30 @@ it.each([
     expect(result['clients.success']).toBe(success)
   },
 )
+
+describe('a pause means the same without a network as on one without latency', () => {
+  const db = { part: 'station', servers: 'unlimited', work: '300ms' }
+  const retry = (timeout: string) => ({ part: 'retry', timeout, attempts: 3, backoff: 'fixed', backoffBase: '130ms' })
+
+  it.each([
+    ['repeated calls', [{ to: 'db', times: 5 }], {}],
+    ['a reply before its time-out', 'retry', { retry: { ...retry('400ms'), calls: 'db' } }],
+    ['time-outs and back-offs', 'retry', { retry: { ...retry('150ms'), calls: 'db' } }],
+    ['a hedge', 'hedge', { hedge: { part: 'hedge', after: '200ms', calls: 'db' }, db: { ...db, copies: 2 } }],
+    [
+      'the retries of another machine, which go on',
+      'app',
+      { app: { part: 'station', work: 0, calls: 'retry' }, retry: { ...retry('150ms'), calls: 'db' } },
+    ],
+  ])('for %s', (_, calls, others) => {
+    const parts = { clients: client('web'), web: { part: 'station', work: 0, calls }, db, ...others }
+    const seen = (network: object | undefined, horizon: number) => {
+      const result = run(parts, [{ kind: 'pause', part: 'web', at: 5.1, for: 1.9 }], { network, horizon })
+      return ['db.calls', 'clients.success', 'clients.meanLatency'].map((metric) => result[metric])
+    }
+    for (const horizon of [6.9, 10]) expect(seen(undefined, horizon)).toEqual(seen({ latency: 0 }, horizon))
+  })
+})
 
 describe('work that outlasts its request ends with its host', () => {
   const network = { latency: '1ms' }
