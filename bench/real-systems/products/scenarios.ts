@@ -76,6 +76,14 @@ const ofNginx = [
     write: true,
     steps: [4],
   }),
+  nginx('a sole host that cannot be reached', ['unreachable'], {
+    ...directive('proxy_connect_timeout 2s'),
+    steps: [2],
+  }),
+  nginx('a connect time-out that is not listed', ['unreachable', 200], {
+    ...directive('proxy_next_upstream error', 'proxy_connect_timeout 2s'),
+    steps: [4],
+  }),
   nginx('a time-out', ['hangs', 200], timesOut),
   nginx('a time-out of a write', ['hangs', 200], { ...timesOut, write: true }),
   nginx('a time-out that is not listed', ['hangs', 200], {

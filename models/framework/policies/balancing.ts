@@ -102,6 +102,8 @@ export interface BalancingSettings {
   readonly points: number
   /** Whether a policy that takes turns should begin at a random one, since another balancer has the same servers. */
   readonly startsAtRandom?: boolean
+  /** @internal Whether a best-of policy is Envoy's LEAST_REQUEST, which samples only among servers of equal weight. */
+  readonly isLeastRequest?: boolean
 }
 
 type Context = PolicyContext<BalancingSettings, {}, {}>
@@ -216,7 +218,12 @@ function smoothRoundRobin(): BalancingPolicy {
 
 /** The least loaded of a few servers that are sampled at random; ties go to the first one sampled. */
 function bestOf(few: number) {
-  function start({ settings, random: stream }: Context): BalancingPolicy {
+  function start(context: Context): BalancingPolicy {
+    const { isLeastRequest, isEven } = context.settings
+    const sampling = sampled(context)
+    return isLeastRequest && !isEven && few < Infinity ? leastRequest(sampling, context.random) : sampling
+  }
+  function sampled({ settings, random: stream }: Context): BalancingPolicy {
     const load: Cost = ({ inside }) => inside
     if (!settings.distinctSamples && few < Infinity) {
       const sample = sampler(stream)
@@ -234,6 +241,29 @@ function bestOf(few: number) {
   }
   start.traits = { reads: few < Infinity ? ['load', 'distinctSamples'] : ['load'], spread: few } satisfies Traits
   return { start }
+}
+
+/**
+ * While weights differ, servers take turns by weight / (active calls + 1): the next turn of a server is due after the
+ * inverse of that value, and the earliest turn comes first.
+ * @param ofEqualWeights chooses while they do not differ, as after a slow start
+ * @source Envoy, `hostWeight` in least_request_lb.cc, and edf_scheduler.h
+ */
+function leastRequest(ofEqualWeights: BalancingPolicy, stream: RandomStream): BalancingPolicy {
+  /** By id, in a virtual time. A random first turn keeps several balancers out of step. */
+  const dueAt: number[] = []
+  let now = 0
+  const due = ({ id, weight }: BalancedServer): number => (dueAt[id] ??= now + stream.uniform01() / weight)
+  return {
+    choose(servers, job) {
+      if (servers.every(({ weight }) => weight === servers[0]!.weight)) return ofEqualWeights.choose(servers, job)
+      const next = servers.reduce((earliest, server) => (due(server) < due(earliest) ? server : earliest))
+      // The turn of a server that was out of rotation lies in the past.
+      now = Math.max(now, due(next))
+      dueAt[next.id] = now + (next.inside + 1) / next.weight
+      return next
+    },
+  }
 }
 
 /** For servers of equal weight, which need less work for each job. */

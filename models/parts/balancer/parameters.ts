@@ -57,7 +57,7 @@ export const ownParameters = {
   timeout: duration('unlimited', 'Time-out of each attempt; the service continues its work.', { above: 0 }),
   connectTimeout: duration(
     'unlimited',
-    'Time after which a connection to a service that is partitioned, or has crashed silently, counts as refused.',
+    'Time after which a connection to a service that is partitioned, or has crashed silently, counts as refused; with like: nginx, as a time-out.',
     { above: 0 },
   ),
   timeoutCoversConnect: boolean(

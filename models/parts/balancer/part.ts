@@ -2,13 +2,11 @@ import type { Counter, ProcessBody, Simulation } from '../../../engine/index.ts'
 import { type Among, among } from '../../framework/systems/parts/among.ts'
 import type { ParkingService } from '../../framework/systems/calls/attempt.ts'
 import type { Job } from '../../framework/systems/calls/job.ts'
-import type { Remark } from '../../framework/metrics/remarks.ts'
-import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import type { Flow } from '../../framework/model/load.ts'
 import { type PartOptions, readOptions } from '../../framework/systems/parts/options.ts'
 import { definePart, type Connections } from '../../framework/systems/parts/part.ts'
 import { withPresets } from '../../framework/systems/parts/presets.ts'
-import { Contribution, poolOf } from '../../framework/systems/calls/seen.ts'
+import { Contribution } from '../../framework/systems/calls/seen.ts'
 import { answer, failure, type Outcome, type Service } from '../../framework/systems/calls/service.ts'
 import type { Origin } from './channel.ts'
 import { check, dependsOn, followsCalls, ownParameters, type Settings } from './parameters.ts'
@@ -58,7 +56,6 @@ export class Balancer implements Service {
     this.rotation = new Rotation(sim, name, p, this.among, origin ?? { part: () => this })
     const isProxy = followsCalls(p) || this.rotation.origin !== undefined
     this.proxy = isProxy ? new Proxy(sim, name, p, this.rotation, this.seen) : undefined
-    if (isUnlikeEnvoy(p)) onRunEnd(sim, { remarks: () => [unlikeEnvoy(poolOf(name))] })
     this.noServer = { name, inside: 0, call: () => answer(isDown) }
   }
 
@@ -126,17 +123,6 @@ export class Balancer implements Service {
 }
 
 const { call: ownCall, pick: ownPick } = Balancer.prototype
-
-/** @source Envoy, least_request_lb.h: with unequal weights it schedules by earliest deadline first, and samples no hosts */
-function isUnlikeEnvoy({ like, policy, weights, slowStart }: Settings & { readonly like: string }): boolean {
-  const isEven = slowStart === 0 && weights.every((weight) => weight === weights[0])
-  return (like === 'envoy' || like === 'istio') && String(policy).startsWith('best-of-') && !isEven
-}
-
-function unlikeEnvoy(name: string): Remark {
-  const text = `${name} is not like Envoy here. With unequal weights or in a slow start, LEAST_REQUEST takes turns by weight / (active requests + 1), which gives a slow service fewer calls. For that rule, write a policy of your own.`
-  return { kind: 'unrealistic', subject: `${name}.policy`, text }
-}
 
 function flow(p: Settings): Flow {
   const { policy, weights, backups, replicas, maxConnections, wait, timeout } = p

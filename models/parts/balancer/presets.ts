@@ -17,7 +17,11 @@ export const presets: Presets<typeof ownParameters> = {
       smooth: { value: true, doc: 'A retry chooses among the untried servers, and keeps the order of turns.' },
       inStep: { value: true, doc: 'Each nginx begins with the first server of its upstream.' },
       load: { value: 'own-calls', doc: 'least_conn counts the connections of this nginx.', alternatives: [] },
-      connectTimeout: { value: '60s', doc: 'proxy_connect_timeout is 60 s.', source: nginxProxy },
+      connectTimeout: {
+        value: '60s',
+        doc: 'proxy_connect_timeout is 60 s, and counts as a time-out (504).',
+        source: nginxProxy,
+      },
       timeout: { value: '60s', doc: 'proxy_read_timeout is 60 s.', source: nginxProxy },
       attempts: {
         value: 'unlimited',
@@ -78,7 +82,7 @@ export const presets: Presets<typeof ownParameters> = {
       'slow_start=30s (NGINX Plus)': 'slowStart: 30s',
     },
     omits:
-      'Worker processes share their state, as with a zone; fail_timeout is not rounded to whole seconds, and a failure does not lower the effective weight. A connect time-out counts as a refused connection (502), whereas nginx counts it as a time-out (504).',
+      'Worker processes share their state, as with a zone; fail_timeout is not rounded to whole seconds, and a failure does not lower the effective weight.',
   },
   haproxy: {
     product: 'HAProxy backend with option redispatch',
@@ -223,7 +227,7 @@ export const presets: Presets<typeof ownParameters> = {
       'num_retries: 2 with previous_hosts': 'attempts: 3',
     },
     omits:
-      'For back-off and retry budgets put a retry part in front, and for circuit breakers a bulkhead. Zones, LEAST_REQUEST with unequal weights or a slow start, the gradual spill-over between priorities, and ejection by failure percentage are not modelled.',
+      'For back-off and retry budgets put a retry part in front, and for circuit breakers a bulkhead. Zones, the gradual spill-over between priorities, and ejection by failure percentage are not modelled.',
   },
   istio: {
     product: 'Istio sidecar without a DestinationRule',

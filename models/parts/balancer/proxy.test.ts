@@ -327,10 +327,23 @@ describe('a balancer in a system', () => {
     expect(['envoy', 'haproxy'].map(hasTimedOut)).toEqual([true, false])
   })
 
-  it('like nginx warns of a connect time-out, which the real one counts differently', () => {
-    const cutOff = { kind: 'partition', part: 'near', share: undefined }
-    expect(JSON.stringify(runOf('nginx', cutOff, { connectTimeout: 0.5 }).remarks)).toContain('as a time-out (504)')
-    expect(JSON.stringify(runOf('nginx', { part: 'web' }).remarks ?? [])).not.toContain('504')
+  it.each([
+    ['nginx', 504],
+    ['haproxy', 503],
+  ])('like %s answers %i after a connect time-out', (like, status) => {
+    const fallsBackOn = (fallbackOn: number): boolean => {
+      const parts = {
+        clients: { part: 'open-clients', rate: 5, calls: 'fallback' },
+        fallback: { part: 'fallback', fallbackOn, calls: ['lb', 'spare'] },
+        lb: { part: 'balancer', like, connectTimeout: 0.1, maxFails: 'unlimited', calls: 'web' },
+        web: { part: 'station', copies: 2 },
+        spare: { part: 'station', work: 0 },
+      }
+      const model = system({ name: 'test/504', title: 'Proxy', parts, faults: '[{ kind: partition, part: web }]' })
+      const { responses } = simulate(model, { parameters: {}, seed: '1', replication: 0, warmUp: 0, horizon: 5 })
+      return responses['clients.success'] === 1
+    }
+    expect([502, 503, 504].filter(fallsBackOn)).toEqual([status])
   })
 
   it('like Envoy ejects for 5xx, and not for 4xx', () => {
@@ -364,18 +377,20 @@ it.each([
   expect([statusAfter('down'), statusAfter('lost')]).toEqual(statuses)
 })
 
+// The fast service is always idle. By Little's law, the slow service has as many active calls as it gets each second.
 it.each([
-  [{ like: 'istio', weights: '100:101' }, true],
-  [{ like: 'envoy', policy: 'best-of-2', slowStart: 5 }, true],
-  [{ like: 'istio', weights: '2:2' }, false],
-  [{ like: 'envoy', weights: '1:2' }, false],
-])('says whether a balancer with %o is unlike Envoy', (settings, isUnlike) => {
+  [{ like: 'istio' }, 2],
+  [{ like: 'envoy', policy: 'best-of-2' }, 8],
+])('a balancer with %o and unequal weights takes turns by weight / (active calls + 1)', (settings, weight) => {
   const parts = {
-    clients: { part: 'open-clients', rate: 10, calls: 'balancer' },
-    balancer: { part: 'balancer', ...settings, calls: 'web' },
-    web: { part: 'station', copies: 2, work: '10ms' },
+    clients: { part: 'open-clients', rate: 1000, calls: 'balancer' },
+    balancer: { part: 'balancer', ...settings, weights: `${weight}:1`, calls: ['fast', 'slow'] },
+    fast: { part: 'station', work: 0 },
+    slow: { part: 'station', servers: 'unlimited', work: '1s' },
   }
   const model = system({ name: 'test/envoy', title: 'Envoy', parts })
-  const { remarks = [] } = simulate(model, { parameters: {}, seed: 'envoy', replication: 0, warmUp: 0, horizon: 1 })
-  expect(JSON.stringify(remarks).includes('not like Envoy')).toBe(isUnlike)
+  const { responses } = simulate(model, { parameters: {}, seed: 'envoy', replication: 0, warmUp: 5, horizon: 10 })
+  const [fast, slow] = ['fast', 'slow'].map((part) => responses[`${part}.calls`]!)
+  // The number of active calls is 10 or more, and varies by about one.
+  expect(Math.abs(fast! / slow! / (weight * (slow! + 1)) - 1)).toBeLessThan(0.1)
 })

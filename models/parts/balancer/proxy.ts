@@ -35,8 +35,9 @@ export class Proxy implements CallContext {
   private readonly rotation: Rotation
   private readonly seen: Seen
   private readonly down: Failure
+  /** A connect time-out, which nginx counts as a time-out, and the other products as a refused connection. */
+  private readonly unreached: Failure
   private readonly full: Failure
-  private hasConnectTimedOut = false
   private isRetired = false
   /** Jobs that it is forwarding. */
   private jobs = 0
@@ -49,11 +50,11 @@ export class Proxy implements CallContext {
     this.seen = seen
     this.late = failure(name, 'timed-out')
     this.down = failure(name, 'down')
+    this.unreached = 'like' in p && p.like === 'nginx' ? failure(name, 'timed-out') : this.down
     this.full = failure(name, 'refused')
     this.detector = detectorOf(sim, p, rotation, seen)
     this.connections = new Connections(sim, p, rotation, this.detector, seen)
     if (p.maxEjected > 0 && p.maxEjected < 1) onRunEnd(sim, { remarks: () => this.remarks(poolOf(name)) })
-    if ('like' in p && p.like === 'nginx') onRunEnd(sim, { remarks: () => this.unlikeNginx(name) })
     if (p.wait > 0) sim.inspected({ inspect: ({ censored }) => this.connections.report(censored, name) })
   }
 
@@ -89,7 +90,7 @@ export class Proxy implements CallContext {
         if (failed.length > 0) seen.repeated.increment()
         proxied.since = this.sim.now
         proxied.exchange = server.channel?.exchange()
-        if (this.waitsToConnect(proxied, server) && !(yield* this.connect(proxied, server))) outcome = this.down
+        if (this.waitsToConnect(proxied, server) && !(yield* this.connect(proxied, server))) outcome = this.unreached
         else {
           isCalling = true
           outcome = yield* this.send(proxied, server)
@@ -122,12 +123,6 @@ export class Proxy implements CallContext {
     if (servers < 2) return []
     const text = `${name} ejects no failing server, because maxEjected, ${roundedPercent(this.p.maxEjected)}, of ${servers} servers is less than one. Raise it, or set alwaysEjectsOne.`
     return [{ kind: 'ineffective', subject: name, text }]
-  }
-
-  /** Warns if a run has met the one kind of failure that the preset and nginx tell apart differently. */
-  private unlikeNginx(name: string): Remark[] {
-    const text = `${name} counts a connect time-out as a refused connection (502), whereas nginx counts it as a time-out (504).`
-    return this.hasConnectTimedOut ? [{ kind: 'unrealistic', subject: name, text }] : []
   }
 
   private *queue(proxied: ProxiedJob): ProcessBody {
@@ -237,7 +232,6 @@ export class Proxy implements CallContext {
     for (let pause = 1; left > 0 && FaultGate.isUnreachable(service, job.host); left -= pause, pause *= 2)
       yield* this.sim.delay(Math.min(pause, left))
     const sends = left > 0 && !job.dropped
-    this.hasConnectTimedOut ||= !sends && !job.dropped
     left = 0
     return sends
   }
@@ -256,7 +250,7 @@ export class Proxy implements CallContext {
       return false
     if (unavailable !== 'pass' && nextServer === 'untried-only' && attempts >= this.rotation.servers.length)
       return false
-    return !job.write || retriesWrites || isUnsent(outcome, retryOn)
+    return !job.write || retriesWrites || outcome === this.unreached || isUnsent(outcome, retryOn)
   }
 }
 

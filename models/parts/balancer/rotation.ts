@@ -296,12 +296,13 @@ function policyOf(sim: Simulation, name: string, p: Settings, { zone, members }:
   const mayTakeTurns = typeof p.policy !== 'string' || reads(p.policy, 'inStep')
   const startsAtRandom = mayTakeTurns && sharesTurns(sim, members) && !p.inStep
   const settings = { zone, isEven, meanWeight, isProxy, smooth, distinctSamples, decay, points, startsAtRandom }
+  const isLeastRequest = 'like' in p && (p.like === 'envoy' || p.like === 'istio')
   const streams = p.policy === 'hash' ? ringStreams(sim, name) : undefined
   const policy = startPolicy(sim, balancing, p.policy, {
     name,
     random: `${name}.choice`,
     streams,
-    settings,
+    settings: { ...settings, isLeastRequest },
     hasFixedLists: true,
   })
   // A built-in one is given the servers and the job themselves. It reads only the key of the job.
