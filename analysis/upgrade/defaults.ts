@@ -6,7 +6,7 @@ import type { Values } from './changes.ts'
 const beforeAuto: Values = { 'network.queue': 100, transferUnit: 'piece', bandwidth: 'uplink-share' }
 
 /** By parameter, the default of release 2.0 that other values now override, as `like: linux` does. */
-const beforeImplied: Values = { 'network.transport': 'datagrams' }
+const beforeImplied: Values = { 'network.transport': 'datagrams', 'network.routes': 'single' }
 
 /** The present defaults came together with `shownParameters`. */
 const hasFormerDefaults = ({ shownParameters }: StudyDescription): boolean => shownParameters === undefined

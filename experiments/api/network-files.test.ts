@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect, it, vi } from 'vitest'
+import { afterAll, describe, expect, it, vi } from 'vitest'
 import { sweep } from './index.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-network-'))
@@ -28,6 +28,32 @@ it('a link without a bandwidth among links that have one needs linkBandwidth', a
   )
   for (const linkBandwidth of ['unlimited', '1Gbps'])
     await expect(sweep(study(links, { linkBandwidth }))).resolves.toBeDefined()
+})
+
+it('a topology without equal routes keeps routes: single, and so the ids of its runs', async () => {
+  const { runs } = await sweep(study('from,to,latency (ms),bandwidth (Mbps)\na,b,1,8\nb,c,4,8\na,c,9,8\n'))
+  expect(runs[0]!.parameters['network.routes']).toBe('single')
+})
+
+describe.each(['flows', 'packets'])('two equal routes, at the level %s', (level) => {
+  const diamond = 'from,to,latency (ms),bandwidth (Mbps)\na,b,1,10\na,c,1,10\nb,d,1,10\nc,d,1,10\n'
+  async function shareOfFirst(network: object, fix: object = { arrivalRate: 100 }): Promise<number> {
+    const base = study(diamond, { level, place: { clients: 'a', server: 'd' }, ...network }) as object
+    const { runs } = await sweep({ ...base, fix, measure: ['network.utilisation'] } as never)
+    const [first, second] = ['b', 'c'].map((via) => runs[0]!.responses[`network.utilisation[a to ${via}]`]!)
+    return first! / (first! + second!)
+  }
+
+  // Four standard deviations of the share of 400 fair draws.
+  it.each(['datagrams', 'tcp'])('share the flows of %s', async (transport) => {
+    expect(Math.abs((await shareOfFirst({ transport })) - 0.5)).toBeLessThan(0.1)
+  })
+
+  it('leave one connection on one route, and all flows under routes: single', async () => {
+    expect([0, 1]).toContain(await shareOfFirst({ routes: 'single' }))
+    const one = { load: 'closed', clients: 1, think: '10ms' }
+    expect([0, 1]).toContain(await shareOfFirst({ transport: 'tcp' }, one))
+  })
 })
 
 it.each(['latency', 'flows', 'packets'])(

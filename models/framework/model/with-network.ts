@@ -23,12 +23,13 @@ import {
   operationMetrics,
   operationSigns,
 } from '../network/operations.ts'
+import { withImpliedKeys } from '../network/implied-keys.ts'
 import { Layout } from '../network/layout.ts'
 import { processorMetrics } from '../network/processors.ts'
 import { canDrop, hasNetwork } from '../network/stated.ts'
 import { ModelNetwork, networkMetrics } from '../network/network.ts'
 import type { Idle, Stated } from '../parameters/dependencies.ts'
-import type { Parameter, Parameters, ParameterValues, PlainValue } from '../parameters/parameter.ts'
+import type { Parameter, Parameters, ParameterValues } from '../parameters/parameter.ts'
 import { whatItHas } from '../values/suggest.ts'
 import type { Model, Resolved } from './declaration.ts'
 import { spectatorOf } from './spectator.ts'
@@ -40,7 +41,7 @@ type Build = (sim: Simulation, p: Values, network: ModelNetwork | undefined) => 
 export function withNetwork(model: Model): Model {
   const { network: use, operations, theory, always, check, laws } = model
   if (use === undefined) return model
-  const gained = withTransportOfPresets(model.parameters, networkParameters(use))
+  const gained = withImpliedKeys(use, model.parameters, networkParameters(use))
   const parameters = { ...model.parameters, ...gained }
   // Without a network the tables have no columns for these, so at their defaults they must be no part of an id.
   const neutral = Object.entries({ ...model.parameters, ...networkParameters({ ...use, defaults: {} }) })
@@ -136,17 +137,6 @@ export function withNetwork(model: Model): Model {
       }
     },
   }
-}
-
-/** A product brings its transport: on a network, the preset of the model or of any part makes `tcp` the default. */
-function withTransportOfPresets(own: Parameters, gained: Parameters): Parameters {
-  const transport = gained['network.transport']!
-  const likes = Object.entries(own).filter(([, { overTcp = [] }]) => overTcp.length > 0)
-  const implied = (given: Readonly<Record<string, unknown>>): PlainValue => {
-    const isTcp = likes.some(([name, like]) => like.overTcp!.includes(String(given[name] ?? like.default)))
-    return isTcp && hasNetwork(given) ? 'tcp' : transport.default
-  }
-  return likes.length === 0 ? gained : { ...gained, 'network.transport': { ...transport, implied } }
 }
 
 /** Whether a model without a network is the same as on one without latency. */

@@ -100,7 +100,7 @@ const keys = {
   packetLoss: share(0, 'Probability that a packet is lost. TCP sends it again.', { below: 1 }),
   routes: choice(
     ['single', 'equal-cost'],
-    'Whether all traffic between two sites takes one route, or each message and transfer one of the equally short ones.',
+    'Whether all traffic between two sites takes one route, or each message, transfer or connection one of the equally short routes; equal-cost by default if the topology has such routes and a bandwidth.',
   ),
   transport: choice(
     ['datagrams', 'tcp'],
@@ -324,8 +324,6 @@ function linksProblem(use: NetworkUse, s: NetworkSettings): string | undefined {
     return `network.topology has no latency for the link between ${names[open[0]]} and ${names[open[1]]}: give network.linkLatency, or name the column of a file's latencies after its path.`
   if (s.packetLoss > 0 && (s.level === 'latency' || s.level === 'flows') && s.transport !== 'tcp')
     return `network.packetLoss needs the level packets, and network.level is ${s.level}. Remove network.level, set network.transport to tcp, or use network.loss for whole messages.`
-  if (s.transport === 'tcp' && s.routes !== 'single')
-    return 'network.routes is equal-cost, which the transport tcp does not have: a connection keeps to one route. Remove network.routes, or set network.transport to datagrams.'
   if (s.level === 'latency' && use.transfers && hasAccessLinks(s))
     return 'network.level is latency, at which transfers do not share an access link: expected flows or packets.'
   return undefined

@@ -192,7 +192,7 @@ it('censors times at the level latency if a link that it ignores is overloaded',
 
 it('offers equal routes what each of them carries', () => {
   const ring = { ...dumbbell, topology: 'ring(4)', 'clients.place': 'site1', 'server.place': 'site3' }
-  expect(run(ring, steady(12, 14_600)).overloads).toHaveLength(2)
+  expect(run({ ...ring, routes: 'single' }, steady(12, 14_600)).overloads).toHaveLength(2)
   expect(run({ ...ring, routes: 'equal-cost' }, steady(12, 14_600)).overloads).toEqual([])
 })
 

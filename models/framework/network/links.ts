@@ -79,11 +79,13 @@ export class Links {
 
   /** A sender has withdrawn the rest of a message. */
   withdraw(from: number, to: number, bytes: number): void {
-    const { layout } = this.context
+    const { layout, equalCost, settings } = this.context
     const bits = 8 * (this.hasHeaders ? onWire(bytes) : bytes)
     this.loads.withdraw(layout.uplink(from), bits / layout.upload[from]!)
     this.loads.withdraw(layout.downlink(to), bits / layout.download[to]!)
-    for (const link of layout.route(from, to).limited)
+    // Only a connection is known to have kept its route.
+    const route = settings.transport === 'tcp' ? equalCost?.route(from, to, 0) : undefined
+    for (const link of (route ?? layout.route(from, to)).limited)
       this.loads.withdraw(link, bits / layout.topology.bandwidth[link]!)
   }
 

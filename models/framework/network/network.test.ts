@@ -160,24 +160,13 @@ describe.each(['flows', 'packets'])('at the level %s, transfers', (level) => {
 
   it('are spread over equal routes, unless one has failed', () => {
     const used = (more = {}) => {
-      const { responses } = carry({ ...square, routes: 'equal-cost', ...more }, many)
+      const { responses } = carry({ ...square, ...more }, many)
       const [one, other] = ['site2', 'site4'].map((via) => responses[`network.utilisation[${via} to site3]`]!)
       return one! / (one! + other!)
     }
     // Three standard deviations of the share of 100 fair draws.
     expect(Math.abs(used() - 0.5)).toBeLessThan(0.15)
     expect(used({ faults: '[{kind: link, between: [site4, site3]}]' })).toBe(1)
-  })
-
-  it('get a warning if they fill one of two equal routes', () => {
-    const subjects = (more: object, bytes: number) =>
-      carry({ ...square, ...more }, [[0, 0, 1, bytes]], {}, 2).remarks?.map(({ subject }) => subject)
-    expect(subjects({}, 3e6)).toEqual(['network.routes'])
-    expect([
-      subjects({}, 1e5),
-      subjects({ routes: 'equal-cost' }, 3e6),
-      subjects({ topology: 'ring(5)' }, 3e6),
-    ]).toEqual([undefined, undefined, undefined])
   })
 })
 

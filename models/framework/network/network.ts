@@ -56,7 +56,7 @@ import { Packets } from './packets.ts'
 import { Processors } from './processors.ts'
 import { type Recorder, recordOf } from './record/recorder.ts'
 import { EqualCostRoutes } from './routes.ts'
-import { ineffectiveKeys, unusedRoute } from './settings-remarks.ts'
+import { ineffectiveKeys } from './settings-remarks.ts'
 import { linkLevels } from './sites.ts'
 import { Connections } from './tcp/connections.ts'
 import { firstWindow, segmentBytes, tcpOptions } from './constants.ts'
@@ -209,7 +209,8 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     this.settings = s
     this.use = use
     this.layout = new Layout(sim, s)
-    this.equalCost = s.routes === 'equal-cost' ? new EqualCostRoutes(sim, this.layout) : undefined
+    this.equalCost =
+      s.routes === 'equal-cost' ? new EqualCostRoutes(sim, this.layout, s.transport === 'tcp') : undefined
     this.faults =
       s.loss + s.packetLoss > 0 || s.faults.length > 0 || level === 'packets' ? this.faultLayer() : undefined
     this.outbox = new Outbox(sim, (bytes) => isTransfer(use, bytes))
@@ -616,7 +617,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
         'network.loss drops whole transfers, and TCP does not notice it. To lose packets, use network.packetLoss.'
       remarks.push({ kind: 'unrealistic', subject: 'network.loss', text })
     }
-    return [...remarks, ...ineffectiveKeys(this), ...unusedRoute(this)]
+    return [...remarks, ...ineffectiveKeys(this)]
   }
 
   /** Notes if the level `latency` gets the time of a long message wrong by more than a tenth. */

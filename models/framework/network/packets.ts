@@ -383,8 +383,10 @@ export class Packets implements Level {
     const link = this.network.links[id]!
     const router = this.routerOf(path.to)
     const downlink = this.context.layout.downlink(path.to)
+    const routes = this.context.equalCost!
     const relay = (): void => {
-      const next = link.end === router ? downlink : this.context.equalCost!.nextLink(link.end, router, path.flow)
+      const flow = routes.routedAs(path.from, path.to, path.flow)
+      const next = link.end === router ? downlink : routes.nextLink(link.end, router, flow)
       this.forward(path, next, bytes, then, onDropped)
     }
     link.send(bytes, id === downlink ? then : relay, onDropped)

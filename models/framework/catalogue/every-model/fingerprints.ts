@@ -142,7 +142,7 @@ function usersPolicy(decision: string): unknown {
   return policy
 }
 
-const overTcp = { 'network.transport': 'tcp', 'network.packetLoss': 0.02, 'network.routes': 'single' }
+const overTcp = { 'network.transport': 'tcp', 'network.packetLoss': 0.02 }
 
 /** Runs at each level that a model takes: in calm, under faults of every kind, with lost packets, and over TCP, unless it refuses them. */
 export function networkRuns(bundled: Model, partKinds: PartKinds): StoredRun[] {

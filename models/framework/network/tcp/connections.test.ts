@@ -275,6 +275,4 @@ it('names a sender that outruns its connection', () => {
 it('is refused where it has no meaning', () => {
   const parameters = { 'network.latency': '1ms', 'network.transport': 'tcp' }
   expect(() => simulate(bitTorrent, { parameters })).toThrow('network.transport does not apply to this model')
-  const keys = { topology: 'ring(4)', linkLatency: '1ms', routes: 'equal-cost' }
-  expect(() => run(keys, () => {})).toThrow('a connection keeps to one route')
 })

@@ -5,6 +5,7 @@ import type { Values } from '../../model/load.ts'
 import { firstWindow } from '../../network/constants.ts'
 import { hasAccessLinks, levelOf, type NetworkSettings, settingsOf } from '../../network/keys.ts'
 import { Layout } from '../../network/layout.ts'
+import { hasOneRoute } from '../../network/routes.ts'
 import { hasNetwork, messageLoss } from '../../network/stated.ts'
 import { largest, smallest } from '../../values/extremes.ts'
 import { getOrInsert } from '../../values/maps.ts'
@@ -94,7 +95,7 @@ function measure(parts: readonly SystemPart[], p: Values): Distances {
             ? 'a message may exceed the first congestion window'
             : undefined
   const shared = (pairs: readonly (readonly [number, number])[]): readonly number[] =>
-    settings.routes === 'single'
+    settings.routes === 'single' || pairs.every(([a, b]) => hasOneRoute(layout, a, b))
       ? pairs.map(([a, b]) => layout.route(a, b).limited).reduce((all, own) => all.filter((link) => own.includes(link)))
       : []
 

@@ -1,0 +1,57 @@
+/** The keys of a network whose defaults follow from other parameters. */
+import { defaultOf } from '../parameters/defaults.ts'
+import type { Parameters, PlainValue } from '../parameters/parameter.ts'
+import { getOrInsert } from '../values/maps.ts'
+import { caught } from '../values/value-problem.ts'
+import type { NetworkUse } from './keys.ts'
+import { hasEqualRoutes } from './routes.ts'
+import { siteBuilder, type Sites } from './sites.ts'
+import { hasNetwork } from './stated.ts'
+
+type Given = Readonly<Record<string, unknown>>
+
+/**
+ * @param own the parameters of the model
+ * @param keys those of its network
+ */
+export function withImpliedKeys({ refuses = {} }: NetworkUse, own: Parameters, keys: Parameters): Parameters {
+  const implying = (name: string, value: PlainValue, holds: (given: Given) => boolean): Parameters => {
+    const implied = (given: Given): PlainValue => (holds(given) ? value : keys[name]!.default)
+    return { [name]: { ...keys[name]!, implied } }
+  }
+  // A product brings its transport, be it the preset of the model or that of any part.
+  const likes = Object.entries(own).filter(([, { overTcp = [] }]) => overTcp.length > 0)
+  const talksTcp = (given: Given): boolean =>
+    hasNetwork(given) && likes.some(([name, like]) => like.overTcp!.includes(String(given[name] ?? like.default)))
+  return {
+    ...keys,
+    ...(likes.length > 0 && implying('network.transport', 'tcp', talksTcp)),
+    ...(refuses.routes === undefined && implying('network.routes', 'equal-cost', (given) => routesMatter(keys, given))),
+  }
+}
+
+/** A topology with more sites is not searched for equal routes. If it has a cycle, it counts as having some. */
+const mostSearched = 200
+
+/** By a topology and the latency of its links. Each design point asks again. */
+const searched = new WeakMap<Sites, Map<number, boolean>>()
+
+/** Whether there are equally short routes. They differ only if a link has a bandwidth. */
+function routesMatter(keys: Parameters, given: Given): boolean {
+  if ((given['network.topology'] ?? 'none') === 'none') return false
+  const valueOf = (name: string): unknown =>
+    keys[name]!.resolve(keys[name]!.parse(given[name] ?? defaultOf(keys, name, given)))
+  // A value that cannot be read is reported when the parameters are resolved.
+  const matters = caught(Error, () => {
+    const sites = valueOf('network.topology') as Sites
+    const { names, links = [] } = sites
+    const linkBandwidth = valueOf('network.linkBandwidth') as number
+    const isLimited = links.some(([, , ...ways]) => ways.some((way) => (way?.[1] ?? linkBandwidth) < Infinity))
+    if (!isLimited || links.length < names.length) return false
+    const latency = (valueOf('network.linkLatency') as number | undefined) ?? 0
+    const search = (): boolean => hasEqualRoutes(siteBuilder(sites, latency, Infinity).build())
+    const byLatency = getOrInsert(searched, sites, () => new Map<number, boolean>())
+    return names.length > mostSearched || getOrInsert(byLatency, latency, search)
+  })
+  return matters === true
+}
