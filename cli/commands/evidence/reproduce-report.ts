@@ -11,6 +11,7 @@ import {
   differencesOf,
   NotSimulated,
   type Redrawn,
+  recordsCode,
   redrawPaper,
   reproduce,
   type Reproduction,
@@ -24,6 +25,7 @@ import { attended } from '../../terminal/attended.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { table } from '../../terminal/table.ts'
 import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
+import { messageOf } from '../../../analysis/errors.ts'
 
 export interface ReproduceCommandOptions extends ThreadOptions {
   sample: string
@@ -83,7 +85,7 @@ async function reproduceAll(
       // One that cannot be judged must not hide the verdicts on the others.
       if (folders.length === 1) throw error
       if (error instanceof NotSimulated) note(`Skipped: ${error.message}`)
-      else broken.push({ folder, problem: error instanceof Error ? error.message : String(error) })
+      else broken.push({ folder, problem: messageOf(error) })
     }
   }
   return { done, broken }
@@ -133,11 +135,7 @@ function studyTable({ done, paper }: Outcomes): string {
     one.rows ? `${one.equal} equal` : 'no runs.csv',
     `${one.summary.equal} equal${one.summary.different.length > 0 ? `, ${one.summary.different.length} not` : ''}`,
     `${equalCharts(one)} of ${one.charts.length} equal`,
-    (one.manifest.code.hash ?? one.manifest.study.variants) === undefined
-      ? 'not recorded'
-      : one.sameCode
-        ? 'same'
-        : 'different',
+    !recordsCode(one.manifest) ? 'not recorded' : one.sameCode ? 'same' : 'different',
     one.reproduced ? 'REPRODUCED' : 'DIFFERS',
   ])
   if (paper !== undefined)

@@ -22,7 +22,7 @@ import type { SummaryRow } from '../../../analysis/summary.ts'
 import { answerText } from '../../../experiments/study/design/formula-words.ts'
 import { formulasAt } from '../../../experiments/study/design/formulas.ts'
 import { pointsOf } from '../../../experiments/study/design/plan.ts'
-import { plainStudyOf, type ResolvedStudy } from '../../../experiments/study/resolved.ts'
+import { answeredVariants, type ResolvedStudy } from '../../../experiments/study/resolved.ts'
 import { byLevel, type Dimension, fits, type Layout, mostLines, pivot } from '../../terminal/pivot.ts'
 import { levelCell, right, wrapped } from '../../terminal/table.ts'
 import {
@@ -37,7 +37,7 @@ import {
   rankedMetrics,
 } from './shown-estimates.ts'
 import { withCensoredBound } from '../../../analysis/unended.ts'
-import { toDigits } from '../../../models/framework/values/numbers.ts'
+import { percent, toDigits } from '../../../models/framework/values/numbers.ts'
 
 /** No more columns of estimates than these fit a screen. */
 const mostColumns = 8
@@ -275,7 +275,7 @@ function labelsIn(study: ResolvedStudy, { isList }: Part, style: Style): (name: 
     if (isList && typeof level === 'number' && level !== toDigits(level, 5))
       return formatValue(level, unitsFor(unit).length > 0 ? unit : '')
     if (typeof level === 'number' && entryOf(study.description.wording?.units, name)?.[0] === '%')
-      return `${toDigits(100 * level, 12)} %`
+      return percent(level, 12)
     return parameter === undefined ? formatLevel(level, unit) : levelCell(parameter, level)
   }
 }
@@ -321,7 +321,7 @@ const ofDesignPoints: Layout<Cell>['after'] = [
 
 /** The column with the answers by formula of a system. */
 function formulasOf(resolved: ResolvedStudy): Layout<Cell>['beside'] {
-  const study = plainStudyOf(resolved)
+  const [study] = answeredVariants(resolved)
   if (study === undefined || study.points.length >= mostLines) return undefined
   const solved = new Map(pointsOf(study).map(({ id, parameters }) => [id, formulasAt(study, parameters)]))
   const isKnown = (metric: string): boolean => [...solved.values()].some((one) => one?.values[metric] !== undefined)
