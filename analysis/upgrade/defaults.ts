@@ -13,6 +13,9 @@ function hasFormerBackoffCap({ model, shownParameters = [] }: StudyDescription, 
   return point['backoffCap'] === 'unlimited' && fixed['backoffCap'] === formerBackoffCap[model] && !wasStated
 }
 
+/** By parameter, the default of release 2.0 that other values now override, as `like: linux` does. */
+const beforeImplied: Values = { 'network.transport': 'datagrams', 'network.routes': 'single' }
+
 /** The present defaults came together with `shownParameters`. */
 const hasFormerDefaults = ({ shownParameters }: StudyDescription): boolean => shownParameters === undefined
 
@@ -49,5 +52,6 @@ export function withFormerDefaults(
   )
   const takesCap = withEffect || ineffective.includes('backoffCap')
   const cap = takesCap && hasFormerBackoffCap(stored, point, fixed) && { backoffCap: fixed['backoffCap']! }
-  return { ...point, ...Object.fromEntries(former), ...cap }
+  const ofNetwork = Object.entries(beforeImplied).filter(([name, value]) => withEffect && fixed[name] === value)
+  return { ...point, ...Object.fromEntries([...former, ...ofNetwork]), ...cap }
 }

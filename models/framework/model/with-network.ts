@@ -23,6 +23,7 @@ import {
   operationMetrics,
   operationSigns,
 } from '../network/operations.ts'
+import { withImpliedKeys } from '../network/implied-keys.ts'
 import { Layout } from '../network/layout.ts'
 import { processorMetrics } from '../network/processors.ts'
 import { canDrop, hasNetwork } from '../network/stated.ts'
@@ -40,7 +41,7 @@ type Build = (sim: Simulation, p: Values, network: ModelNetwork | undefined) => 
 export function withNetwork(model: Model): Model {
   const { network: use, operations, theory, always, check, laws } = model
   if (use === undefined) return model
-  const gained = networkParameters(use)
+  const gained = withImpliedKeys(use, model.parameters, networkParameters(use))
   const parameters = { ...model.parameters, ...gained }
   // Without a network the tables have no columns for these, so at their defaults they must be no part of an id.
   const neutral = Object.entries({ ...model.parameters, ...networkParameters({ ...use, defaults: {} }) })

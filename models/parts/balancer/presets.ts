@@ -8,6 +8,7 @@ const envoyBalancing = `${envoyDocs}/intro/arch_overview/upstream/load_balancing
 export const presets: Presets<typeof ownParameters> = {
   nginx: {
     product: 'nginx upstream',
+    transport: 'tcp',
     version: '1.31',
     source: 'https://nginx.org/en/docs/http/ngx_http_upstream_module.html',
     runAgainst: 'nginx 1.22',
@@ -16,7 +17,11 @@ export const presets: Presets<typeof ownParameters> = {
       smooth: { value: true, doc: 'A retry chooses among the untried servers, and keeps the order of turns.' },
       inStep: { value: true, doc: 'Each nginx begins with the first server of its upstream.' },
       load: { value: 'own-calls', doc: 'least_conn counts the connections of this nginx.', alternatives: [] },
-      connectTimeout: { value: '60s', doc: 'proxy_connect_timeout is 60 s.', source: nginxProxy },
+      connectTimeout: {
+        value: '60s',
+        doc: 'proxy_connect_timeout is 60 s, and counts as a time-out (504).',
+        source: nginxProxy,
+      },
       timeout: { value: '60s', doc: 'proxy_read_timeout is 60 s.', source: nginxProxy },
       attempts: {
         value: 'unlimited',
@@ -77,10 +82,11 @@ export const presets: Presets<typeof ownParameters> = {
       'slow_start=30s (NGINX Plus)': 'slowStart: 30s',
     },
     omits:
-      'Worker processes share their state, as with a zone; fail_timeout is not rounded to whole seconds, and a failure does not lower the effective weight. A connect time-out counts as a refused connection (502), whereas nginx counts it as a time-out (504).',
+      'Worker processes share their state, as with a zone; fail_timeout is not rounded to whole seconds, and a failure does not lower the effective weight.',
   },
   haproxy: {
     product: 'HAProxy backend with option redispatch',
+    transport: 'tcp',
     version: '3.2',
     source: 'https://docs.haproxy.org/3.2/configuration.html',
     runAgainst: 'HAProxy 2.6',
@@ -137,6 +143,7 @@ export const presets: Presets<typeof ownParameters> = {
   },
   envoy: {
     product: 'Envoy cluster with outlier detection',
+    transport: 'tcp',
     version: 'main branch with always_eject_one_host (2024 or later)',
     source: `${envoyDocs}/api-v3/config/cluster/v3/outlier_detection.proto`,
     sets: {
@@ -220,10 +227,11 @@ export const presets: Presets<typeof ownParameters> = {
       'num_retries: 2 with previous_hosts': 'attempts: 3',
     },
     omits:
-      'For back-off and retry budgets put a retry part in front, and for circuit breakers a bulkhead. Zones, LEAST_REQUEST with unequal weights or a slow start, the gradual spill-over between priorities, and ejection by failure percentage are not modelled.',
+      'For back-off and retry budgets put a retry part in front, and for circuit breakers a bulkhead. Zones, the gradual spill-over between priorities, and ejection by failure percentage are not modelled.',
   },
   istio: {
     product: 'Istio sidecar without a DestinationRule',
+    transport: 'tcp',
     version: '1.24 or later',
     source: 'https://github.com/istio/istio/blob/master/pilot/pkg/networking/core/cluster_traffic_policy.go',
     sets: {
