@@ -99,18 +99,19 @@ export function resolveContent(content: Content): Promise<ResolvedStudy> {
   return study
 }
 
-function readContent(content: Content): Promise<ResolvedStudy> {
+async function readContent(content: Content): Promise<ResolvedStudy> {
   const resolveWith = (kinds: Kinds): Promise<ResolvedStudy> =>
     resolveStudy({ name: 'study', source: sourceOfObject(content), library: libraryWith(kinds) })
   // A variant may have further kinds, and a message may name the kinds that the system lacks, or their presets.
-  return resolveWith(kindsIn(content)).catch(() => resolveWith(allKinds))
+  const resolved = await resolveWith(kindsIn(content)).catch(() => resolveWith(allKinds))
+  for (const { study } of resolved.variants) noteFollowers(study)
+  return resolved
 }
 
 /** Like `resolveContent`, for the views that show one design. */
 export async function studyOf(content: Content): Promise<Study> {
   refuseVariants(sourceOfObject(content))
-  const { variants } = await resolveContent(content)
-  return noteFollowers(variants[0]!.study)
+  return (await resolveContent(content)).variants[0]!.study
 }
 
 /**

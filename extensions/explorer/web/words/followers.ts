@@ -24,9 +24,8 @@ const derivations = new WeakMap<Model, Derive>()
  * Remembers the `derive` section of a study by its model, for `twinsOf`. It does so only for a system, whose model
  * belongs to one study; any other model is shared by studies with different formulas.
  */
-export function noteFollowers(study: Study): Study {
-  if (study.content.system !== undefined) derivations.set(study.model, study.content.derive)
-  return study
+export function noteFollowers({ content, model }: Study): void {
+  if (content.system !== undefined) derivations.set(model, content.derive)
 }
 
 /** The same parameter of other parts, where the study gives it the value of this one. */
