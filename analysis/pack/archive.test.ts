@@ -27,3 +27,7 @@ it('gives equal bytes for equal files, in any order and at any time', async () =
   const later = await tarGzip(new Map(files.toReversed()), () => false).finally(() => vi.useRealTimers())
   expect(later).toEqual(first)
 })
+
+it('does not name the operating system in the header of the archive', async () => {
+  expect((await tarGzip(new Map(), () => false))[9]).toBe(255)
+})

@@ -68,7 +68,10 @@ export async function tarGzip(files: Files, isProgram: (path: string) => boolean
     body,
   }))
   // The default level takes twice as long, and saves 3 %.
-  return gzipSync(await packTar(entries), { level: 4 })
+  const bytes = gzipSync(await packTar(entries), { level: 4 })
+  // zlib names the operating system in this byte of the header. 255 is "unknown" (RFC 1952).
+  bytes[9] = 255
+  return bytes
 }
 
 const sorted = (files: Files): [string, Uint8Array][] => [...files].sort(([a], [b]) => (a < b ? -1 : 1))
