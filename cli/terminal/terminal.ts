@@ -22,8 +22,9 @@ export const exitCodes = {
   interrupted: 130,
 } as const
 
-/** Colours for standard error, which may be a terminal when standard output is not. */
-const coloured = (colour: 'yellow' | 'red', text: string): string => styleText(colour, text, { stream: process.stderr })
+/** Colours for standard error, which may be a terminal when standard output is not. A log has none, even in CI. */
+const coloured = (colour: 'yellow' | 'red', text: string): string =>
+  process.stderr.isTTY ? styleText(colour, text, { stream: process.stderr }) : text
 
 /** Replaces control characters, which a terminal would obey, with their escapes in JSON. Tabs and line ends stay. */
 export function printable(text: string): string {
