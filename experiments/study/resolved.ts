@@ -26,8 +26,8 @@ export function asResolved<S extends Study>(study: S): ResolvedStudy<S> {
 }
 
 /**
- * The inverse of `asResolved`; undefined for named variants. It is for code that depends on the layout of the results,
- * where only named variants have subfolders and joined tables. Commands never call it.
+ * The inverse of `asResolved`; undefined for named variants. Only named variants have subfolders and joined tables, and
+ * only a plain study has measurements.
  */
 export function plainStudyOf<S extends Study>({ variants }: ResolvedStudy<S>): S | undefined {
   return variants.find(({ name }) => name === '')?.study

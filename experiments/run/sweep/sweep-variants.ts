@@ -1,7 +1,7 @@
 /**
- * Sweeps a resolved study. This is the place that knows how results are laid out. A plain study is swept straight into
- * the results folder. Named variants are swept in turn, each into a subfolder, and the results folder gets the joined
- * tables and the charts. Its journal then holds no run: it locks the folder, and says whose results these are.
+ * Sweeps a resolved study. A plain study is swept straight into the results folder. Named variants are swept in turn,
+ * each into a subfolder, and the results folder gets the joined tables and the charts. Its journal then holds no run:
+ * it locks the folder, and says whose results these are.
  */
 import { cpSync, existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'

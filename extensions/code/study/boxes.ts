@@ -21,9 +21,9 @@ import { buildBundle } from '../bundle/build-bundle.ts'
 import { withLuaEngine } from '../protocols/redis/lua/find-engine.ts'
 import { withHiddenValues } from './code-env.ts'
 import { findPglite } from '../protocols/postgres/pglite/installed.ts'
-import { type SqlSetting } from '../protocols/postgres/pglite/snapshot.ts'
+import type { SqlSetting } from '../protocols/postgres/pglite/snapshot.ts'
 import { matchingPaths } from '../../../experiments/inputs/measurements/files/matching-paths.ts'
-import { type BoxesOfSystem, type BoxOfStudy, type SqlOfStudy } from '../../../experiments/study/system/code-box.ts'
+import type { BoxesOfSystem, BoxOfStudy, SqlOfStudy } from '../../../experiments/study/system/code-box.ts'
 
 export class Boxes implements BoxesOfSystem {
   private readonly folder: string
