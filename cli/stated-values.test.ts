@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
 import { replicate, sweep } from '../experiments/api/index.ts'
-import { loadStudy } from '../experiments/study/files/load-study.ts'
 import { singleRun } from '../experiments/study/files/named-model.ts'
 import { simulate } from '../models/framework/index.ts'
+import rpc from '../models/rpc/retries/model.ts'
 import pool from '../models/threads/thread-pool/model.ts'
 import { runHere } from './testing/run-here.ts'
 
@@ -29,7 +29,7 @@ const valuesOf = async (name: string, parameters: Record<string, string> = {}) =
   (await singleRun(name, { parameters })).values
 const short = ['--warm-up', '0s', '--horizon', '2s', '--replications', '2']
 
-describe('a stated value sets its switch', () => {
+describe('a stated value selects the mode that its model declares', () => {
   it('at every level of a sweep, also at the default rate', async () => {
     const results = await sweep({
       model: pool,
@@ -46,18 +46,26 @@ describe('a stated value sets its switch', () => {
     ['rpc/retries', { think: '1s' }, { load: 'closed' }],
     ['threads/thread-pool', { arrivalRate: '300/s' }, { load: 'open' }],
     ['threads/thread-pool', { coreThreads: '2', queueLimit: '5' }, { growth: 'queue-first' }],
-    // A value that turns something off asks for nothing.
+    ['servers/organisation', { think: '1s' }, { load: 'closed' }],
+    // Zero selects nothing, nor does a value without a declaration.
+    ['servers/organisation', { clients: '0' }, { load: 'open' }],
     ['rpc/retries', { ackLoss: '0' }, { semantics: 'at-least-once' }],
     ['threads/thread-pool', { coreTimeOut: 'false' }, { growth: pool.parameters.growth.default }],
   ])('in %s with %j', async (model, given, expected) => {
     expect(await valuesOf(model, given)).toMatchObject(expected)
   })
 
-  it('in a part, and in a setting of a study', async () => {
-    const file = system('rate: 1/s', 'part: retry, attempts: 3, backoffFactor: 3, calls: db')
-    expect((await loadStudy(file)).points[0]).toMatchObject({ 'middle.backoff': 'exponential' })
-    expect(await valuesOf(file)).toMatchObject({ 'middle.backoff': 'exponential' })
+  it('in a setting of a study', async () => {
     expect(await valuesOf(ofPool('fix: { threads: 4 }'), { arrivalRate: '9/s' })).toMatchObject({ load: 'open' })
+  })
+
+  it('and run and sweep name that mode', async () => {
+    const note = 'arrivalRate implies load=open.\n'
+    expect((await runHere('run', 'threads/thread-pool', 'arrivalRate=50', ...short)).err).toContain(note)
+    const file = ofPool('vary: { arrivalRate: [50/s, 60/s] }\nrun: { warmUp: 0s, horizon: 2s, replications: 2 }')
+    const swept = await runHere('sweep', file, '--out', join(folder.path, 'implied'), '--executor', 'serial')
+    expect(swept.err).toContain(note)
+    expect((await runHere('run', file, 'load=open', ...short)).err).not.toContain('implies')
   })
 
   it('for the faults of a model that has no delays of its own', async () => {
@@ -81,6 +89,7 @@ describe('a value without effect', () => {
   it.each([
     ['fix: { load: closed }\nvary: { arrivalRate: [300/s, 100/s] }', /:3:9: "arrivalRate" has no effect while load is/],
     ['fix: { clients: 8, arrivalRate: 100/s }', /"arrivalRate" needs load = open, and "clients" needs load = closed/],
+    ['fix: { arrivalRate: 10/s }\nvary: { creation: [0, 5ms, 50ms] }', /"creation" has no effect while keepAlive is/],
     ['fix: { preemptionCost: 1ms }', /"preemptionCost" has no effect while quantum is unlimited/],
   ])('is refused before any run: %s', async (keys, message) => {
     const file = ofPool(keys)
@@ -92,6 +101,21 @@ describe('a value without effect', () => {
     ])
       expect((await runHere(...words)).err).toMatch(message)
     expect(existsSync(out)).toBe(false)
+  })
+
+  it.each([
+    ['p2p/chord', 'timeout=1s', 'failedFraction != 0'],
+    ['p2p/chord', 'attempts=3', 'failedFraction != 0'],
+    ['p2p/chord', 'atDead=give up', 'failedFraction != 0'],
+    ['p2p/chord', 'headerBytes=100', 'protocol = running'],
+    ['p2p/chord', 'walkBack=always', 'protocol = running'],
+    ['p2p/kademlia', 'timeout=1s', 'failedFraction != 0'],
+    ['p2p/pastry', 'timeout=1s', 'failedFraction != 0'],
+    ['servers/organisation', 'synRetries=3', 'backlog != unlimited'],
+    ['rpc/retries', 'ackLoss=0.2', 'semantics = exactly-once'],
+    ['parts/station', 'station.quantum=5ms', 'station.discipline = round-robin'],
+  ])('selects no mode by itself, and is refused: %s %s', async (model, value, needed) => {
+    expect((await runHere('run', model, value)).err).toMatch(new RegExp(`^error: .* has no effect .*${needed}`))
   })
 
   it('is refused by plan, and as the parameter that limit searches', async () => {
@@ -142,6 +166,14 @@ describe('a value without effect', () => {
     expect((await runHere('run', file, chosen, ...short)).out).toContain('throughput')
   })
 
+  it('is named by a sweep whose levels give identical runs, without any declaration', async () => {
+    // A single caller never needs a second CPU.
+    const vary = 'vary: { clientCpus: [1, 2], latency: [1ms, 2ms] }'
+    const file = study(`model: rpc/call\n${vary}\nrun: { warmUp: 0s, horizon: 1s, replications: 2 }`)
+    const { err } = await runHere('sweep', file, '--out', join(folder.path, 'identical'), '--executor', 'serial')
+    expect(err.match(/All levels of .* give identical runs/g)).toEqual(['All levels of clientCpus give identical runs'])
+  })
+
   it('is a part that needs keys, unless one key is stated', async () => {
     const cache = 'part: cache, calls: db'
     expect((await runHere('run', system('rate: 9/s', cache))).err).toMatch(
@@ -149,6 +181,30 @@ describe('a value without effect', () => {
     )
     expect((await runHere('run', system('rate: 9/s, keys: 0', cache), ...short)).err).not.toContain('same key')
   })
+})
+
+describe('unlimited', () => {
+  const swarm = { leechers: 10, fileSize: '2MB', pieces: 12 }
+
+  it.each(['uplink-share', 'max-min'])('removes the limit on downloads in a swarm with %s', async (bandwidth) => {
+    const { default: bittorrent } = await import('../models/p2p/bittorrent/model.ts')
+    const [without, huge] = ['unlimited', '1000Gbps'].map(
+      (download) => simulate(bittorrent, { parameters: { ...swarm, bandwidth, download } as never }).responses,
+    )
+    expect(without!.meanDownload).toBeCloseTo(huge!.meanDownload!, 6)
+  })
+
+  it('lets the horizon end the lookups of Chord, and needs one', async () => {
+    const words = ['run', 'p2p/chord', 'nodes=20', 'lookups=unlimited']
+    expect((await runHere(...words, ...short)).out).toContain('meanHops')
+    expect((await runHere(...words)).err).toContain('lookups is unlimited, so the run would never end: give a horizon.')
+  })
+})
+
+it('caps no stated back-off by a default', () => {
+  const failing = { calls: 1, requestLoss: 0, replyLoss: 0, errorShare: 1, attempts: 4 }
+  const parameters = { ...failing, backoffBase: '1s', jitter: 'none' } as const
+  expect(simulate(rpc, { parameters }).responses.retryWait).toBeCloseTo(1 + 2 + 4, 9)
 })
 
 it('makes the repeats of a call in parallel under "together"', async () => {

@@ -2,6 +2,7 @@ import type { Executor } from '../../../experiments/run/executor/executor.ts'
 import type { AllocatedStudy } from '../../../experiments/run/precision/sampler.ts'
 import { type StudyResult, sweepVariants, type VariantOptions } from '../../../experiments/run/sweep/sweep-variants.ts'
 import { sweep, type SweepOptions } from '../../../experiments/run/sweep/sweep.ts'
+import { impliedInStudy } from '../../../experiments/study/factors/stated-values.ts'
 import type { ResolvedStudy } from '../../../experiments/study/resolved.ts'
 import { ofVariant } from '../../../experiments/study/variants/overlay.ts'
 import { type ExecutorChoice, makeExecutor, withIncluded } from '../../options/executor-options.ts'
@@ -43,6 +44,7 @@ export async function runSweep(
       { expectsOverload: variant.content.accept?.['overloaded-part'] !== undefined },
     )
     const notice = (text: string): void => note(ofVariant(variant, text))
+    impliedInStudy(variant).forEach(notice)
     const sweepOptions = { ...place, fresh, shard, sameCode, automatic, paper, command, notice, executor, signal }
     return await sweep(variant, sweepOptions).finally(() => executor.close?.())
   }

@@ -23,6 +23,7 @@ import {
   operationMetrics,
   operationSigns,
 } from '../network/operations.ts'
+import { withImpliedKeys } from '../network/implied-keys.ts'
 import { Layout } from '../network/layout.ts'
 import { processorMetrics } from '../network/processors.ts'
 import { canDrop, hasNetwork } from '../network/stated.ts'
@@ -40,7 +41,7 @@ type Build = (sim: Simulation, p: Values, network: ModelNetwork | undefined) => 
 export function withNetwork(model: Model): Model {
   const { network: use, operations, theory, always, check, laws } = model
   if (use === undefined) return model
-  const gained = networkParameters(use)
+  const gained = withImpliedKeys(use, model.parameters, networkParameters(use))
   const parameters = { ...model.parameters, ...gained }
   // Without a network the tables have no columns for these, so at their defaults they must be no part of an id.
   const neutral = Object.entries({ ...model.parameters, ...networkParameters({ ...use, defaults: {} }) })
@@ -75,7 +76,10 @@ export function withNetwork(model: Model): Model {
         'network.level' in gained && { 'network.queue': { 'network.level': ['auto', 'packets'] } }),
       ...Object.fromEntries(ofConnections.map((name) => [name, { 'network.transport': 'tcp' }])),
     },
-    ...(hasNoDelays(use) && { idle: (...all) => [...faultsWithoutNetwork(...all), ...(model.idle?.(...all) ?? [])] }),
+    ...(hasNoDelays(use) && {
+      idle: (...all) => [...faultsWithoutNetwork(...all), ...(model.idle?.(...all) ?? [])],
+      implies: { ...model.implies, 'network.faults': { 'network.latency': 'deterministic(0)' } },
+    }),
     ...(theory && { theory: Object.fromEntries(formulas) }),
     ...(operations && { signs: { ...operationSigns(operations), ...model.signs } }),
     always: (p) => ({
@@ -147,8 +151,7 @@ function faultsWithoutNetwork(values: ParameterValues, isStated?: Stated): Idle[
   const name = 'network.faults'
   const isDefault = values[name] === 'none'
   if (hasNetwork(values) || (isDefault && isStated?.(name) !== true)) return []
-  const needs = isDefault || isStated?.('network.latency') ? undefined : { 'network.latency': 'deterministic(0)' }
-  return [{ name, needs, ...(isDefault && { isDefault }), text: `${name} needs a network.` }]
+  return [{ name, ...(isDefault && { isDefault }), text: `${name} needs a network.` }]
 }
 
 const longestRoundTrip = (use: NetworkUse, p: Values): number =>

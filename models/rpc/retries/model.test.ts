@@ -179,7 +179,7 @@ describe('the duplicate table', () => {
 })
 
 describe('time-outs and back-off', () => {
-  const failing = { calls: 1, requestLoss: 1, attempts: 5, backoffBase: '50ms', backoffCap: 'unlimited' }
+  const failing = { calls: 1, requestLoss: 1, attempts: 5, backoffBase: '50ms' }
 
   it('pauses equally long between attempts when it is fixed', () => {
     expect(run({ ...failing, backoff: 'fixed' })['retryWait']).toBeCloseTo(4 * 0.05, 12)
@@ -242,11 +242,11 @@ describe('the shape of the results', () => {
 })
 
 describe('its parameters', () => {
-  it("take ackSize for gRPC's cancellations, and otherwise as a wish for acknowledgements", () => {
+  it("take ackSize for gRPC's cancellations, and otherwise need acknowledgements for it", () => {
     const idleAt = (given: Record<string, PlainValue>) =>
       idleSettings(model, [resolveParameters(model, given).values], (name) => name in given)
     expect(idleAt({ ackSize: 80, like: 'grpc' })).toEqual([])
-    expect(idleAt({ ackSize: 80 })).toMatchObject([{ needs: { semantics: 'exactly-once' } }])
+    expect(idleAt({ ackSize: 80 })).toMatchObject([{ name: 'ackSize', cause: 'semantics' }])
   })
 
   const problem = (given: Given) => () => resolveParameters(model, { ...plain, ...given })

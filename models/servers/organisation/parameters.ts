@@ -155,6 +155,7 @@ const ownParameters = {
 export const parameters = withPresets(ownParameters, {
   linux: {
     product: 'Linux listening socket and client',
+    transport: 'tcp',
     version: '6.5 or later',
     source: 'https://docs.kernel.org/networking/ip-sysctl.html',
     runAgainst: 'Linux',
@@ -220,6 +221,9 @@ const usedBy = (parameter: (typeof ofSomeArchitectures)[number]): { organisation
   organisation: architectureNames.filter((name) => architectures[name].uses.includes(parameter)),
 })
 
+/** The architectures that accept only as many connections as they have threads of their own. */
+const withoutThreadLimit = architectureNames.filter((name) => !architectures[name].uses.includes('threadLimit'))
+
 /** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   arrivalRate: { load: 'open' },
@@ -241,4 +245,10 @@ export const dependsOn = {
   requestsPerConnection: clientsThink,
   brokenAfter: mayBreak,
   reconnectDelay: clientsThink.flatMap((one) => mayBreak.map((other) => ({ ...one, ...other }))),
+  backlog: [
+    { threadLimit: { not: 'unlimited' } },
+    { organisation: withoutThreadLimit },
+    { admission: { not: 'all' } },
+    { 'network.faults': { not: 'none' } },
+  ],
 }

@@ -130,7 +130,7 @@ export function choiceRuns(bundled: Model, partKinds: PartKinds): StoredRun[][] 
 }
 
 /** The choices of a kind of part are stored once: in the model of that kind, for the first such part. */
-function isOwn({ name, system }: Model, parameter: string): boolean {
+export function isOwn({ name, system }: Model, parameter: string): boolean {
   if (system === undefined) return true
   const first = Object.keys(system.parts).find((part) => name === `parts/${system.parts[part]!.part}`)
   return parameter.split('.')[0] === first
@@ -142,7 +142,7 @@ function usersPolicy(decision: string): unknown {
   return policy
 }
 
-const overTcp = { 'network.transport': 'tcp', 'network.packetLoss': 0.02, 'network.routes': 'single' }
+const overTcp = { 'network.transport': 'tcp', 'network.packetLoss': 0.02 }
 
 /** Runs at each level that a model takes: in calm, under faults of every kind, with lost packets, and over TCP, unless it refuses them. */
 export function networkRuns(bundled: Model, partKinds: PartKinds): StoredRun[] {
