@@ -124,7 +124,9 @@ export async function beyondChance(
       const rows = sides.flatMap((answers) => answers.get(metric) ?? [])
       const halfWidths = rows.map(({ low, high }) => (high - low) / 2)
       const estimates = rows.map(({ estimate }) => estimate)
-      const isBroken = rows.length === sides.length && excess(metric, ...estimates) > widths * Math.hypot(...halfWidths)
+      const isBroken =
+        rows.length === sides.length &&
+        excess(metric, ...estimates) > widths * Math.sqrt(halfWidths.reduce((sum, width) => sum + width * width, 0))
       const shown = estimates.map((estimate, i) => `${estimate.toPrecision(4)} ± ${halfWidths[i]!.toPrecision(2)}`)
       return isBroken ? [{ metric, text: `${metric} ${shown.join(' against ')}` }] : []
     })
