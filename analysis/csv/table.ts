@@ -1,14 +1,6 @@
 import type { Fail } from '../text-of-file.ts'
-import {
-  everyRow,
-  filterRows,
-  rowOf,
-  rowsOf,
-  selectColumns,
-  splitCells,
-  type Table,
-  type TableRow,
-} from './table-cells.ts'
+import { everyRow, filterRows, rowOf, rowsOf, selectColumns, type Table, type TableRow } from './table-cells.ts'
+import { splitCells } from './split-cells.ts'
 
 export type { TableRow }
 

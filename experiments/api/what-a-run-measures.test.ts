@@ -212,6 +212,15 @@ describe('work that never ends', () => {
     expectMeasured('clients.success', 0.5)
   })
 
+  it('has failed if it leaves nothing to happen', async () => {
+    const system = {
+      clients: { part: 'closed-clients', number: 2, think: 0, calls: 'web' },
+      web: { part: 'station', servers: 2, work: 1 },
+    }
+    const { expectMeasured } = await measure({ system, faults: [{ kind: 'pause', part: 'web', at: 4.5 }], run: few })
+    expectMeasured('clients.success', 4 / 5)
+  })
+
   it('is an overload if there is more and more of it', async () => {
     const system = {
       clients: { part: 'open-clients', rate: 5, class: 'small 99%, large 1%', calls: 'queue' },

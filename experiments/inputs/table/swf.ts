@@ -3,7 +3,8 @@
  * each job a line of 18 numbers, in which -1 stands for an unknown value.
  * @source Chapin et al., "Benchmarks and standards for the evaluation of parallel job schedulers", JSSPP 1999.
  */
-import { filterRows, splitCells, type Table, withHead } from '../../../analysis/csv/table-cells.ts'
+import { splitCells } from '../../../analysis/csv/split-cells.ts'
+import { filterRows, type Table, withHead } from '../../../analysis/csv/table-cells.ts'
 import type { Fail } from '../../../analysis/text-of-file.ts'
 
 const header = [

@@ -22,15 +22,14 @@ interface FollowOptions {
 
 export class Follower {
   /** `horizon` while the run can go on. */
-  stop: StopReason
+  stop: StopReason = 'horizon'
   #hasGivenUp = false
   readonly #running: Running
   readonly #account: OpenWork
 
-  constructor(running: Running, account: OpenWork, stop: StopReason = 'horizon') {
+  constructor(running: Running, account: OpenWork) {
     this.#running = running
     this.#account = account
-    this.stop = stop
   }
 
   /** Whether the work that is left will never end: nothing is left to happen, or it has long made no progress. */
@@ -38,13 +37,13 @@ export class Follower {
     return this.#hasGivenUp || this.#running.sim.pending === 0
   }
 
-  /** Runs up to a time, and at least for the present instant. A stall is no error: the accounts report what it leaves open. */
+  /** Runs up to a time, and at least for the present instant. A stall is no error if an account reports what it leaves open. */
   *runUntil(end: number): Stretch<void> {
     if (this.stop !== 'horizon') return
     try {
       this.stop = yield* runUntil(this.#running, Math.max(end, this.#running.sim.now + Number.MIN_VALUE))
     } catch (error) {
-      if (!(error instanceof Stalled)) throw error
+      if (!(error instanceof Stalled) || this.#account.requests.length === 0) throw error
       this.#running.sim.idleUntil(end)
       this.stop = 'empty'
     }

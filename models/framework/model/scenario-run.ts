@@ -14,16 +14,7 @@ import { cohortsBehind, withCohorts } from './cohort-responses.ts'
 import type { Model } from './declaration.ts'
 import { Drained } from './drained.ts'
 import { Follower } from './follow.ts'
-import {
-  audit,
-  type Measured,
-  type Reading,
-  readResponses,
-  resultOf,
-  type Running,
-  runUntil,
-  type Stretch,
-} from './measure.ts'
+import { audit, type Measured, type Reading, readResponses, resultOf, type Running, type Stretch } from './measure.ts'
 import { tallyOf } from './responses.ts'
 import { endOfLoad } from './scenario.ts'
 
@@ -43,7 +34,8 @@ export function* runScenario(running: Running): Stretch<Measured> {
 
 /** The load goes on. The metrics and the trajectory are those of the window, whose requests are then followed. */
 function* runUnderLoad(running: Running, work: OpenWork): Stretch<Measured> {
-  const follower = new Follower(running, work, yield* runUntil(running, running.plan.horizon))
+  const follower = new Follower(running, work)
+  yield* follower.runUntil(running.plan.horizon)
   audit(running.sim)
   const reading = read(running, follower.stop)
   const result = resultOf(running, reading, true)
