@@ -19,8 +19,9 @@ export class TimeWeighted {
   private earlier = 0
   /** @internal Whether `watch` was called, so that a change may schedule events. */
   isWatched = false
-  /** @internal Present if the level is a number of jobs. For those in service, `started` counts the starts. */
-  jobs: { readonly started?: { readonly count: number } } | undefined = undefined
+  /** @internal Present if the level is a number of jobs. For jobs in service, it has their starts and their servers. */
+  jobs: { readonly started?: { readonly count: number }; readonly servers?: { readonly max: number } } | undefined =
+    undefined
   /** @internal Replaces the integral in averages at the end of a run that has gone on after its window. */
   fixedIntegral: number | undefined = undefined
 

@@ -28,7 +28,7 @@ export class Statistics {
     this.staffed = sim.timeWeighted(`${name}.staffed`)
     this.queue = sim.timeWeighted(`${name}.queue`)
     this.wait = sim.waits(`${name}.wait`)
-    this.busy.jobs = { started: this.wait }
+    this.busy.jobs = { started: this.wait, servers: this.staffed }
     this.queue.jobs = {}
   }
 

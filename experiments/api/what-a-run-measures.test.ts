@@ -64,7 +64,10 @@ describe('visits', () => {
 
   it('that begin by a log are too', async () => {
     const fix = { arrivalRate: log, requestsPerVisit: 3, think: 20, blocking: 0.01, threads: 1 }
-    ;(await measure({ ...pool(fix, 'throughput'), run: few })).expectMeasured('throughput', 30)
+    ;(await measure({ ...pool(fix, 'throughput'), run: few })).expectMeasured(
+      'throughput',
+      300 / (9.9 + 2 * 20.01 + 0.01),
+    )
   })
 
   it("are too if they are processes of a user's model", () => {
@@ -92,8 +95,11 @@ describe('visits', () => {
     })
     const { responses } = simulate(model, { parameters: { rate: 'steps(2/s for 10s, 0/s)' } })
     expect(served).toBeGreaterThan(30)
-    expect([served % 3, responses.throughput]).toEqual([0, expect.closeTo(served / 10, 9)])
-    expect(responses.busy).toBeGreaterThan(responses.throughput! / 2)
+    // The last visitor arrives before 10 s, and takes 3 s and two pauses. Each request keeps a desk busy for 1 s.
+    expect(served % 3).toBe(0)
+    expect(served / responses.throughput!).toBeGreaterThan(63)
+    expect(served / responses.throughput!).toBeLessThan(73)
+    expect(responses.busy).toBeCloseTo(responses.throughput!, 9)
   })
 })
 
@@ -109,7 +115,7 @@ describe('a cycle', () => {
     },
   )
 
-  it.each([0, 400, 890])('of a fault that begins at %i s has its whole backlog', async (at) => {
+  it.each([0, 400, 3000])('of a fault that begins at %i s has its whole backlog', async (at) => {
     const system = {
       clients: { part: 'open-clients', rate: 5, calls: 'web' },
       web: { part: 'station', servers: 'unlimited', work: 0.01 },
@@ -156,6 +162,49 @@ describe('the rates of a log', () => {
     })
     expectMeasured('throughput', 10)
     expectMeasured('busyThreads', 40)
+  })
+
+  it('count all its work under a health check', async () => {
+    const checked = {
+      clients: { ...system.clients, calls: 'pick' },
+      pick: { part: 'balancer', calls: 'app' },
+      app: { ...system.app, copies: 1, byClass: { check: { work: 0 } } },
+      check: { part: 'health-check', watches: 'app', tells: 'pick', every: 1, class: 'check' },
+    }
+    ;(await measure({ system: checked, run: few })).expectMeasured('app.utilisation', 0.4)
+  })
+
+  it('count one very slow request in full', async () => {
+    save('slow.csv', [
+      'time (s),work (s)',
+      ...Array.from({ length: 100 }, (_, i) => `${i / 10},${i === 50 ? 400 : 0.1}`),
+    ])
+    const slow = {
+      clients: { ...system.clients, rate: 'trace(slow.csv time)' },
+      app: { ...system.app, work: 'trace(slow.csv work)' },
+    }
+    const { expectMeasured } = await measure({ system: slow, run: few })
+    expectMeasured('clients.throughput', 10)
+    expectMeasured('app.utilisation', (400 + 9.9) / 10 / 100)
+  })
+
+  it('do not count work twice after a stated warm-up', async () => {
+    ;(await measure({ system, run: { ...few, warmUp: 5.05 } })).expectMeasured('clients.throughput', 49 / 4.95)
+  })
+
+  it('stay below the capacity that a fault leaves', async () => {
+    const faults = [{ kind: 'slow', part: 'app', at: 1, by: 10 }]
+    const { row } = await measure({ system: { ...system, app: { part: 'station', work: 0.05 } }, faults, run: few })
+    expect(row('clients.throughput').estimate).toBeLessThanOrEqual((10 + 9 * 2) / 10)
+  })
+
+  it('leave a design point with closed-loop clients alone', async () => {
+    const study = {
+      ...pool({ arrivalRate: log, blocking: 0.1, threads: 4 }, 'throughput'),
+      vary: { load: ['open', 'closed'] },
+    }
+    const { runs } = await measure({ ...study, run: few })
+    expect(runs.at(-1)!.responses['throughput']).toBeLessThanOrEqual(40)
   })
 
   it('are those of the capacity if the log overloads it', async () => {
@@ -219,6 +268,26 @@ describe('work that never ends', () => {
     }
     const { expectMeasured } = await measure({ system, faults: [{ kind: 'pause', part: 'web', at: 4.5 }], run: few })
     expectMeasured('clients.success', 4 / 5)
+  })
+
+  it('is not work that is slow beside a busy load with a fault', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: log, calls: 'app' },
+      app: { part: 'station', servers: 100, work: 100 },
+      others: { part: 'open-clients', rate: 1000, calls: 'db' },
+      db: { part: 'station', servers: 100, work: 0.001 },
+    }
+    const faults = [{ kind: 'crash', part: 'db', at: 1, for: 1 }]
+    ;(await measure({ system, faults, run: few })).expectMeasured('clients.meanLatency', 100)
+  })
+
+  it('is not a message that has a limited number of deliveries', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 1, class: 'small 90%, large 10%', calls: 'queue' },
+      queue: { part: 'queue', consumers: 'unlimited', visibility: 120, deliveries: 5, calls: 'worker' },
+      worker: { part: 'station', servers: 'unlimited', work: 0.1, byClass: { large: { work: 700 } } },
+    }
+    ;(await measure({ system, measure: ['queue.dead', 'queue.meanTime'] })).expectMeasured('queue.dead', 0.1)
   })
 
   it('is an overload if there is more and more of it', async () => {

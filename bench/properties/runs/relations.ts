@@ -52,10 +52,10 @@ const phase: Relation = {
 
 const idle = { part: 'station', work: 0.01 }
 const otherClients = (load: string): object => ({ other: { part: 'open-clients', rate: load, calls: 'idle' }, idle })
+/** Loads that go on. A load that stops is no bystander: it makes the run a scenario of its length, for all parts. */
 const bystanders = [
   otherClients('1/s'),
   otherClients('steps(1/s for 25s, 2/s for 25s, repeat)'),
-  otherClients('steps(1/s, 0/s at 30s)'),
   { other: { part: 'closed-clients', number: 2, think: 'exponential(2s)', calls: 'idle' }, idle },
   {
     ...otherClients('1/s'),

@@ -96,8 +96,10 @@ function growsSteadily(model: Model, part: string, runs: Runs): boolean {
   const all = steps.flat()
   const [early, late] = [0, 2].map((i) => average(steps.map((ofRun) => ofRun[i]!)))
   const endsWithBacklog = ({ remarks = [] }: RunRecord): boolean =>
-    remarks.some(({ kind, subject }) => kind === 'censored' && partOf(model, subject) === part) &&
-    !remarks.some(({ kind }) => kind === 'short')
+    remarks.some(
+      ({ kind, subject, biases, isStranded }) =>
+        kind === 'censored' && (!biases || isStranded) && partOf(model, subject) === part,
+    ) && !remarks.some(({ kind }) => kind === 'short')
   return (
     late! > leastPace * early! &&
     (strands(part, runs) || average(all) > (3 * noiseOfQuarter(runs[0]!)) / Math.sqrt(all.length)) &&

@@ -1,5 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
+import { resolvedPoint } from '../../../models/framework/model/resolve.ts'
 import { caught } from '../../../models/framework/values/value-problem.ts'
 import { rounded } from '../../../models/framework/run-length/sufficient-window.ts'
 import {
@@ -58,10 +59,22 @@ export async function specsOfSeries(study: PlannedStudy, rule: SeriesRule): Prom
   const specs: RunSpec[][] = []
   for (const point of points) {
     const first = specOf(settings, point, 0)
-    const horizon = first.horizon < Infinity ? first.horizon : rounded(endMargin * (await endOf(study.model, first)), 1)
+    const end =
+      first.horizon === Infinity || endsByItself(study, point)
+        ? rounded(endMargin * (await endOf(study.model, first)), 1)
+        : Infinity
+    const horizon = Math.min(first.horizon, end)
     specs.push(pilotSpecs({ ...settings, horizon, windows: {} }, [point], rule))
   }
   return specs.flat()
+}
+
+/** Whether the runs of a design point end with their work, and not at a horizon that the study has chosen. */
+export function endsByItself({ model, description, rules }: PlannedStudy, { parameters }: DesignPoint): boolean {
+  if (description.horizon === Infinity) return true
+  const p = resolvedPoint(model, parameters)
+  const hasEnd = model.laws?.ends?.(p) === true || (model.laws?.endsAt?.(p) ?? Infinity) < Infinity
+  return hasEnd && rules.stated.horizon === undefined && !description.terminating
 }
 
 /** When a run ends or fails, s; 1 if it takes no time. */

@@ -1,6 +1,7 @@
 /** The parameters and metrics of a `Workload`, and what it leaves of a model's closed forms and laws. */
 import { type Law, mostLevels } from '../../../engine/index.ts'
-import { sourcesIn } from '../../framework/model/scenario.ts'
+import { isPattern } from '../../framework/parameters/arrivals/arrival-kinds.ts'
+import type { Script } from '../../framework/run-length/episodes.ts'
 import {
   type ArrivalPattern,
   count,
@@ -205,9 +206,14 @@ function withVisits(p: Partial<WorkloadSettings>, times: readonly SlowTime[]): S
   return [...times.map((time) => (time.isQueue ? stretched(time) : time)), visit]
 }
 
+/** The one source of a model's requests: its arrivals in an open loop, and otherwise its clients. */
+export const clientsOf = (p: object, isOpen: boolean): Script => ({
+  sources: [{ load: loadsIn(p).find(([, load]) => isPattern(load) === isOpen)?.[1] }],
+})
+
 type LawsOfLoad<P> = Pick<
   Laws<P, never>,
-  'load' | 'saturates' | 'queues' | 'jobTimes' | 'slow' | 'steadyRate' | 'independent' | 'script'
+  'load' | 'saturates' | 'queues' | 'jobTimes' | 'slow' | 'steadyRate' | 'independent'
 >
 
 /**
@@ -234,7 +240,6 @@ export function forAnyWorkload<P extends object>(laws: LawsOfLoad<P>, forMixing 
   }
   return {
     ...laws,
-    script: (p) => ({ sources: sourcesIn(p), ...laws.script?.(p) }),
     ...(load && { load: loadOf }),
     ...(saturates && { saturates: steady(saturates, false) }),
     ...(queues && { queues: steady(queues, []) }),

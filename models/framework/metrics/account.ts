@@ -130,6 +130,8 @@ export class RequestAccount {
   open = 0
   /** @internal Open requests that count as failed, less the failures that they replace. It is known once the run has ended. */
   writtenOff = 0
+  /** @internal Whether its messages may be delivered again without end. */
+  mayStrand = false
   /** @internal The accounts of its classes of requests, which are closed with it. */
   readonly classes: RequestAccount[] = []
   /** @internal The accounts whose latency objectives give its goodput: itself, or classes that have each request once. */
@@ -335,7 +337,7 @@ export class RequestAccount {
   }
 
   private close(hasScript = false): Account {
-    const { overdue = 'slow', total, metrics = [], ofMessages = false } = this.options
+    const { overdue = 'slow', total, metrics = [] } = this.options
     const { lostAge = Infinity, hung = 0 } = overdue === 'lost' ? this.writeOff() : {}
     const unfinished = total === undefined ? 0 : total - this.begun + this.open - hung
     const oldest = Math.max(0, this.sim.now - this.bySendTime.since)
@@ -352,7 +354,7 @@ export class RequestAccount {
         isCarried: this.isCarried(),
         total,
         metrics,
-        ofMessages,
+        mayStrand: this.mayStrand,
       },
     }
   }

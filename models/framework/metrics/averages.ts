@@ -41,7 +41,7 @@ export class Averages {
       // A level that outlasts the work, such as a number of servers, is no part of it.
       const isWork = monitor.level === 0 && countsAllWork(monitor)
       const mean = (isWork ? monitor.integral : (this.#totals.get(monitor) ?? 0)) / window
-      monitor.fixedIntegral = Math.min(mean, Math.max(0, monitor.max)) * whole
+      monitor.fixedIntegral = Math.min(mean, monitor.jobs?.servers?.max ?? Infinity) * whole
     }
   }
 }

@@ -29,9 +29,10 @@ export class Cohort {
   readonly account: Followed
   /** Whether requests that hang count as failed: see `AccountOptions.overdue`. */
   mayHang: boolean
-  /** When the window began, and the latest request of it, s. */
+  /** When the window began, s. */
   private from: number
-  private latest = -Infinity
+  /** When the latest request of the window began, s. */
+  latest = -Infinity
 
   constructor(sim: Simulation, account: Followed, mayHang: boolean, warmUp: number) {
     this.account = account
@@ -89,12 +90,13 @@ export class OpenWork {
   readonly visits: Amount[] = []
   /** The jobs at servers, also of callers who have given up. */
   readonly jobs: Amount[] = []
-  /** Whether the run only waits for such jobs. A part should then start no work of its own. */
+  /** The numbers of the processes that arrivals have started, in a model that does not declare its visits. */
+  readonly arrived = new Set<number>()
+  /** Whether parts should send no more probes, since these could change no request of the window. */
   isEnding = false
   readonly #sim: Simulation
   readonly #warmUp: number
-  /** Tells by the name of an account whether its new requests still belong to the window. */
-  #admits: (name: string) => boolean = () => true
+  #hasEnded = false
 
   private constructor(sim: Simulation, warmUp: number) {
     this.#sim = sim
@@ -102,14 +104,20 @@ export class OpenWork {
   }
 
   /** Opens the account of a run, before its model is built. */
-  static open(sim: Simulation, warmUp: number): void {
-    accounts.set(sim, new OpenWork(sim, warmUp))
+  static open(sim: Simulation, warmUp: number): OpenWork {
+    const work = new OpenWork(sim, warmUp)
+    accounts.set(sim, work)
+    return work
   }
 
-  /** Ends the window for all accounts but some. */
-  admitOnly(admits: (name: string) => boolean): void {
-    this.#admits = admits
-    for (const cohort of this.cohorts) cohort.admits = admits(cohort.account.name)
+  /**
+   * Ends the window: later requests do not belong to it.
+   * @param isDrained tells by the name of a queue whether its later messages still do
+   */
+  endWindow(isDrained: (name: string) => boolean = () => false): void {
+    this.#hasEnded = true
+    for (const cohort of this.requests) cohort.admits = false
+    for (const cohort of this.messages) cohort.admits = isDrained(cohort.account.name)
   }
 
   get cohorts(): Cohort[] {
@@ -119,7 +127,7 @@ export class OpenWork {
   addCohort(kind: 'requests' | 'messages', account: Followed, mayHang: boolean): Cohort {
     const cohort = new Cohort(this.#sim, account, mayHang, this.#warmUp)
     // A model may open an account with the first request of its kind.
-    cohort.admits = this.#admits(account.name)
+    cohort.admits = !this.#hasEnded
     this[kind].push(cohort)
     return cohort
   }

@@ -36,7 +36,7 @@ export interface Account {
     readonly isCarried: boolean
     /** See `AccountOptions`. */
     readonly total: number | undefined
-    readonly ofMessages: boolean
+    readonly mayStrand: boolean
     readonly metrics: readonly string[]
   }
 }
@@ -120,7 +120,7 @@ function withSpared(remark: Remark, censored: readonly Censored[], accounts: rea
 
 function stillOpen({ source, overdue, longest, edges }: Account, { warmUp, horizon }: Measured): Remark {
   const { ended, oldest = longest, total, metrics: biases = [] } = edges ?? {}
-  const isStranded = edges?.ofMessages === true && 2 * oldest > horizon - warmUp
+  const isStranded = edges?.mayStrand === true && 2 * oldest > horizon - warmUp
   const remark = { kind: 'censored', subject: source, biases, ...(isStranded && { isStranded }) } as const
   if (total !== undefined) {
     const text = `${overdue} of ${total} ${source} have not finished at the end of the run. The times leave them out, and are too low: give a longer horizon, such as ${twoDigits(4 * horizon)} s.`

@@ -15,6 +15,7 @@ import { toDigits } from '../values/numbers.ts'
 import type { Model } from './declaration.ts'
 import type { Measured, Reading, Running } from './measure.ts'
 import { countsFailures, type Given, quantileOfAll, tallyOf } from './responses.ts'
+import { mayLose } from './scenario.ts'
 
 /** The responses of each cohort, and how many of its requests had failed when they were read. */
 type CohortResponses = Map<Cohort, { readonly names: Set<string>; readonly failed: number }>
@@ -131,13 +132,12 @@ const advice = {
 /** What becomes of the requests that are still open. They are `lost` if something explains why they are `stuck`. */
 function fateOf(
   { sim, p, plan }: Running,
-  { latency, mayHang, isOvertaken }: Cohort,
+  { account, latency, mayHang, isOvertaken }: Cohort,
   isStuck: boolean,
 ): keyof typeof advice {
   if (sim.pending === 0) return 'lost'
   if (!isStuck) return 'slow'
-  const { faults, lateFaults } = plan.scenario
-  if (faults.length + lateFaults.length > 0 || messageLoss(p) > 0) return 'lost'
+  if (mayLose(plan.scenario, account.name) || messageLoss(p) > 0) return 'lost'
   if (!(sim.now - Math.min(plan.horizon, sim.now / 2) > hanging.age * latency.max)) return 'slow'
   return mayHang && isOvertaken ? 'lost' : 'stuck'
 }

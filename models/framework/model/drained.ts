@@ -5,22 +5,43 @@
 import { type Counter, TimeWeighted } from '../../../engine/index.ts'
 import type { Amount, Cohort, OpenWork } from '../metrics/open-work.ts'
 import type { Remark } from '../metrics/remarks.ts'
+import { type ArrivalPattern, isPattern } from '../parameters/arrivals/arrival-kinds.ts'
+import type { Episode } from '../run-length/episodes.ts'
 import type { Work } from './follow.ts'
 import type { Reading, Running } from './measure.ts'
-import { meanLoadOf } from './scenario.ts'
+import { faultsOn, meanLoadOf } from './scenario.ts'
 
 /** A system puts the name of a part before those of its metrics, statistics and accounts. */
 const partOf = (name: string): string => name.split('.')[0]!
+
+/** The parameters of a model that does not declare its visits, with load patterns that note the processes of each arrival. */
+export function notingArrivals<P extends object>(p: P, { arrived }: OpenWork): P {
+  const noting = (pattern: ArrivalPattern): ArrivalPattern => ({
+    ...pattern,
+    start: (sim, stream, onArrival) =>
+      pattern.start(sim, stream, (index) => {
+        let number = sim.spawned
+        onArrival(index)
+        while (number < sim.spawned) arrived.add(++number)
+      }),
+  })
+  return Object.fromEntries(
+    Object.entries(p).map(([name, value]) => [name, isPattern(value) ? noting(value) : value]),
+  ) as P
+}
 
 export class Drained {
   readonly #running: Running
   readonly #work: OpenWork
   readonly #parts: readonly string[]
+  /** The parts that the loads which stop reach; undefined for a model without parts. */
+  readonly #reached: readonly string[] | undefined
 
   constructor(running: Running, work: OpenWork) {
     const loaded = running.plan.scenario.endless.flatMap(({ parts = [] }) => parts)
     this.#running = running
     this.#work = work
+    this.#reached = running.model.system && running.plan.scenario.stopping.flatMap(({ parts = [] }) => parts)
     this.#parts = Object.keys(running.model.system?.parts ?? {}).filter((part) => !loaded.includes(part))
   }
 
@@ -39,36 +60,48 @@ export class Drained {
     return {
       requests: requests.filter(isDrained),
       messages: messages.filter(isDrained),
-      visits: visits.filter(({ name }) => this.has(name)),
+      visits: [...visits, this.#arrivedProcesses()].filter(({ name }) => this.has(name)),
       jobs: [...jobs, ...inResources].filter(({ name }) => this.has(name)),
     }
   }
 
-  /** The processes that have begun during the run. A timer is a daemon, or begins with the model. */
-  laterProcesses(): Amount[] {
-    const { model, sim, firstProcesses } = this.#running
-    // The nodes of a protocol start their timers again when they restart.
-    if (model.operations !== undefined) return []
-    const processes = sim.livingProcesses.filter(({ daemon, number }) => !daemon && number > firstProcesses)
+  /** The processes that arrivals have started and that have not ended. Each may be a visit. */
+  #arrivedProcesses(): Amount {
+    const { arrived } = this.#work
+    const processes =
+      arrived.size === 0
+        ? []
+        : this.#running.sim.livingProcesses.filter(({ number, daemon }) => arrived.has(number) && !daemon)
     let ended = 0
     function open(): number {
       while (processes[ended]?.done) ended++
       return processes.length - ended
     }
-    return [{ name: 'processes', open }]
+    return { name: 'processes', open }
+  }
+
+  /** The faults of the parts that the loads which stop reach. */
+  get faults(): Episode[] {
+    return faultsOn(this.#running.plan.scenario, this.#reached)
   }
 
   /**
    * Whether the work of the loads that stop fits into the window: by their offered load if that is known, or else by
-   * the queues at the horizon. If it does not, all that work over the length of the window would exceed the capacity.
+   * the queues at its end. If it does not, all that work over the length of the window would exceed the capacity.
    */
-  keepsUp(atHorizon: Reading): boolean {
-    const { model, p, plan } = this.#running
-    const reached = model.system && plan.scenario.stopping.flatMap(({ parts = [] }) => parts)
-    const load = meanLoadOf(model, p, reached)
-    if (load > 0) return load < 1
-    const isQueue = ({ kind, biases, text }: Remark): boolean => kind === 'censored' && !biases && text !== ''
-    return !atHorizon.remarks.some((remark) => isQueue(remark) && (reached?.includes(partOf(remark.subject)) ?? true))
+  keepsUp(atEnd: Reading): boolean {
+    const { model, p, sim, plan } = this.#running
+    // Work from the warm-up already stands in for the work that ends late.
+    if (plan.warmUp > 0) return false
+    const lostShare = ({ from, to, speed = 0, load }: Episode): number =>
+      (Math.max(0, Math.min(to, sim.now) - from) / sim.now) *
+      (load === undefined ? 1 - speed : Math.max(0, 1 - 1 / load))
+    const capacity = this.faults.reduce((left, fault) => left - lostShare(fault), 1)
+    const load = meanLoadOf(model, p, this.#reached)
+    if (load > 0) return load < capacity
+    const isQueue = ({ kind, subject, biases, text }: Remark): boolean =>
+      kind === 'censored' && !biases && text !== '' && (this.#reached?.includes(partOf(subject)) ?? true)
+    return capacity === 1 && !atEnd.remarks.some(isQueue)
   }
 
   /** A warning if rates end at the horizon, and most requests later. */
@@ -76,14 +109,15 @@ export class Drained {
     const { requests = [] } = this.work()
     if (!requests.some(({ open, latency, failed }) => open > latency.count + failed)) return []
     const text =
-      'The load exceeds the capacity, and most requests end after the last arrival. Rates cover only the time until then. To measure until the last request has ended, set the horizon to Infinity.'
+      'Most requests end after the last arrival, and rates cover only the time until then. To measure until the last request has ended, set the horizon to Infinity.'
     return [{ kind: 'misleading', subject: 'throughput', text }]
   }
 
   /** Tells whether a statistic has counted nothing but the work of the window since the horizon. */
-  countsOnlyWork(): (statistic: Counter | TimeWeighted) => boolean {
+  countsOnlyWork(hasStoppedProbes: boolean): (statistic: Counter | TimeWeighted) => boolean {
     const { sim, plan } = this.#running
-    const { sources, probed = [] } = plan.scenario.script
+    const { sources } = plan.scenario.script
+    const probed = hasStoppedProbes ? [] : (plan.scenario.script.probed ?? [])
     // Unless a model declares its sources, only an empty event list shows that it has no other.
     const isQuiet = sources !== undefined || sim.pending === 0
     const complete = this.#work.cohorts.filter(({ isOvertaken }) => !isOvertaken)

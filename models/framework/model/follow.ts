@@ -4,11 +4,15 @@ import type { Amount, Cohort, OpenWork } from '../metrics/open-work.ts'
 import { lastChange } from '../run-length/episodes.ts'
 import { largest } from '../values/extremes.ts'
 import { type Running, runUntil, type Stretch } from './measure.ts'
+import { faultsOn, mayLose } from './scenario.ts'
 
 /** Open work gets at least this many further horizons. A queue that is served in order drains in them up to a load of 5. */
 export const furtherHorizons = 4
-/** Timers may go on for ever, so work that makes no progress is given up after this many events. */
-const idleEvents = 1e5
+/**
+ * Timers may go on for ever, so work that makes no progress is given up after a number of events. That number is high for
+ * requests and messages that no fault can have lost: they are probably slow, and the events those of another load.
+ */
+const idleEvents = { lost: 1e5, slow: 2e6 }
 
 /** Some of the open work of a run. */
 export type Work = Partial<Pick<OpenWork, 'requests' | 'messages' | 'visits' | 'jobs'>>
@@ -16,6 +20,10 @@ export type Work = Partial<Pick<OpenWork, 'requests' | 'messages' | 'visits' | '
 interface FollowOptions {
   /** Set if the load goes on, and may lengthen a queue: the work then gets no more than `furtherHorizons`. */
   readonly isLoaded?: boolean
+  /** Set if health checks have nothing more to find. Otherwise they go on while a request or a message is open. */
+  readonly stopsProbes?: boolean
+  /** Set to return as soon as no visit is open. */
+  readonly untilLastVisit?: boolean
   /** Is called after each instant in which a request or a message has ended. */
   readonly onEnd?: () => void
 }
@@ -37,11 +45,12 @@ export class Follower {
     return this.#hasGivenUp || this.#running.sim.pending === 0
   }
 
-  /** Runs up to a time, and at least for the present instant. A stall is no error if an account reports what it leaves open. */
+  /** Runs up to a time, or through the first instant. A stall is no error if an account reports what it leaves open. */
   *runUntil(end: number): Stretch<void> {
-    if (this.stop !== 'horizon') return
+    const until = Math.max(end, Number.MIN_VALUE)
+    if (this.stop !== 'horizon' || until <= this.#running.sim.now) return
     try {
-      this.stop = yield* runUntil(this.#running, Math.max(end, this.#running.sim.now + Number.MIN_VALUE))
+      this.stop = yield* runUntil(this.#running, until)
     } catch (error) {
       if (!(error instanceof Stalled) || this.#account.requests.length === 0) throw error
       this.#running.sim.idleUntil(end)
@@ -50,27 +59,37 @@ export class Follower {
   }
 
   /** Runs until some work has ended, or is stuck. Work is not stuck before the last fault has ended. */
-  *follow(work: Work, { isLoaded = false, onEnd }: FollowOptions = {}): Stretch<void> {
+  *follow(
+    work: Work,
+    { isLoaded = false, stopsProbes = false, untilLastVisit = false, onEnd }: FollowOptions = {},
+  ): Stretch<void> {
     const { sim, plan, isPaused } = this.#running
-    const { faults, lateFaults } = plan.scenario
-    const calmFrom = largest([0, ...[...faults, ...lateFaults].map(lastChange)])
+    const { requests = [], messages = [] } = work
     const start = sim.now
     const deadline = start * (1 + furtherHorizons)
+    const calmFrom = largest([0, ...faultsOn(plan.scenario).map(lastChange)])
+    const safe = [...requests, ...messages].filter(({ account }) => !mayLose(plan.scenario, account.name))
     const backlog = new Backlog(work)
     let progress = { time: start, events: sim.executed }
-    while (this.stop === 'horizon' && !backlog.isEmpty) {
-      this.#hasGivenUp = sim.now > Math.max(deadline, calmFrom) && sim.executed - progress.events > idleEvents
-      if (this.#hasGivenUp) return
-      this.#account.isEnding = backlog.hasOnlyJobs
+    while (this.stop === 'horizon' && !backlog.isEmpty && (!untilLastVisit || inAmounts(work.visits) > 0)) {
+      const idle = sim.now > Math.max(deadline, calmFrom) ? sim.executed - progress.events : 0
+      if (idle > idleEvents.lost && (idle > idleEvents.slow || inCohorts(safe) === 0)) return this.#giveUp()
+      this.#account.isEnding = stopsProbes || backlog.hasOnlyJobs
       const stop = sim.pending === 0 ? 'empty' : sim.runInstant(isLoaded ? deadline : Infinity)
       if (stop === 'horizon')
-        return void (this.#hasGivenUp = deadline >= calmFrom && 2 * progress.time <= start + deadline)
+        return deadline >= calmFrom && 2 * progress.time <= start + deadline ? this.#giveUp() : undefined
       if (stop !== undefined && isPaused(stop)) yield
       else if (stop !== undefined) this.stop = stop
+      // An observer may have paused the run within an instant.
+      if (this.stop === 'horizon' && sim.scheduler.events.peekTime() === sim.now) continue
       const change = backlog.update()
       if (change !== undefined) progress = { time: sim.now, events: sim.executed }
       if (change === 'ended') onEnd?.()
     }
+  }
+
+  #giveUp(): void {
+    this.#hasGivenUp = true
   }
 }
 
@@ -81,12 +100,13 @@ const inAmounts = (amounts?: readonly Amount[]): number => sum(amounts, (amount)
 
 /** What is left of some work, and whether it gets less. */
 class Backlog {
-  /** Requests, messages and visits. */
+  /** The open requests and messages, and the same with the visits. */
+  #sent = 0
   #open = 0
   /** Jobs are counted only while nothing else is open. */
   #jobs = 0
   #endedRequests = 0
-  #leastOpen = Infinity
+  #leastSent = Infinity
   #leastJobs = Infinity
   readonly #work: Work
 
@@ -113,11 +133,12 @@ class Backlog {
     const sent = inCohorts(requests) + inCohorts(messages)
     const open = sent + inAmounts(visits)
     const endedRequests = sum(requests, ({ latency, failed }) => latency.count + failed)
-    const hasEnded = endedRequests > this.#endedRequests || open < this.#leastOpen || (open === 0 && this.#open > 0)
+    const hasEnded = endedRequests > this.#endedRequests || sent < this.#leastSent || (sent === 0 && this.#sent > 0)
+    this.#sent = sent
     this.#open = open
     this.#endedRequests = endedRequests
     this.#jobs = open === 0 ? inAmounts(jobs) : 0
-    if (hasEnded) this.#leastOpen = open
+    if (hasEnded) this.#leastSent = sent
     const hasFewerJobs = open === 0 && this.#jobs < this.#leastJobs
     if (hasFewerJobs) this.#leastJobs = this.#jobs
     const onlyThinks = sent === 0 && open > 0

@@ -27,8 +27,6 @@ export interface Running {
   readonly values: Readonly<Record<string, PlainValue>>
   readonly p: Resolved<Parameters>
   readonly queues: GrowingQueues
-  /** The processes that `build` has started have numbers up to this. */
-  readonly firstProcesses: number
   /** What `build` has returned. */
   readonly read: () => Given
   /** Whether the run has stopped only for an observer, and goes on. */

@@ -128,9 +128,9 @@ function planOf(model: Model, values: ParameterValues, asked: StatedWindow): Pla
   const keepsDeclared = !isFixedWork && (asked.warmUp ?? horizon) !== undefined
   const declared = { warmUp: model.run.warmUp ?? 0, horizon: model.run.horizon }
   const usual = withStated(keepsDeclared ? declared : steadyWindow(model, values))
-  // What lasts from the start, or recurs from within the warm-up or a first cycle, belongs to the steady state.
+  // What lasts from the start, repeats by the clock, or recurs from within the warm-up, belongs to the steady state.
   const once = [...scenario.loads, ...scenario.faults].filter(
-    ({ from, to, recurs, period = 0 }) => to < Infinity || from > (recurs ? Math.max(usual.warmUp, period) : 0),
+    ({ from, to, recurs, period }) => period === undefined && (to < Infinity || from > (recurs ? usual.warmUp : 0)),
   )
   const beginsInWarmUp = stated.warmUp === undefined && once.some(({ from }) => from < usual.warmUp)
   const end = usual.horizon < Infinity ? usual.horizon : (scenario.script.defaultEnd ?? Infinity)
@@ -173,7 +173,8 @@ function scenarioWindow({ model, p, scenario, usual, measured, once, beginsInWar
   const length = lengthOf(scenario)
   // Calm time dilutes an episode that ends, so it must not grow with the time that one design needs to settle.
   const allEnd = grain === 0 && model.run.horizon < Infinity && once.every(({ to }) => to < Infinity)
-  const shortest = length ?? (allEnd ? model.run.horizon : Math.max(usual.warmUp + measured, cycles))
+  const firstCycles = cyclesOf(scenario).map(({ from }) => (from > usual.warmUp ? from + cycles : cycles))
+  const shortest = length ?? (allEnd ? model.run.horizon : largest([usual.warmUp + measured, cycles, ...firstCycles]))
   // A load of a given length covers the faults that begin within it: its requests are followed to their end.
   const later = once.filter(({ from, isWhole }) => !isWhole && from >= (length ?? 0))
   const recoveries = later.map(({ from, to }) => (to < Infinity ? to * (1 + margin) : from + cycles))

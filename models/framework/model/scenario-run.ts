@@ -9,6 +9,7 @@ import { Averages } from '../metrics/averages.ts'
 import { declaredName } from '../metrics/levels.ts'
 import { type OpenWork, openWorkOf } from '../metrics/open-work.ts'
 import { censoredFraction, type Remark } from '../metrics/remarks.ts'
+import { largest } from '../values/extremes.ts'
 import { caught } from '../values/value-problem.ts'
 import { cohortsBehind, withCohorts } from './cohort-responses.ts'
 import type { Model } from './declaration.ts'
@@ -16,7 +17,6 @@ import { Drained } from './drained.ts'
 import { Follower } from './follow.ts'
 import { audit, type Measured, type Reading, readResponses, resultOf, type Running, type Stretch } from './measure.ts'
 import { tallyOf } from './responses.ts'
-import { endOfLoad } from './scenario.ts'
 
 /** Whether a remark only says that a run is not in a steady state. */
 export const isOfSteadyState = ({ kind, overstates }: Remark): boolean =>
@@ -24,11 +24,10 @@ export const isOfSteadyState = ({ kind, overstates }: Remark): boolean =>
 
 export function* runScenario(running: Running): Stretch<Measured> {
   const { sim, plan } = running
-  const end = endOfLoad(plan.scenario)
+  const stops = plan.scenario.loads.flatMap((load) => (load.stops ? load.to : []))
+  const end = stops.length > 0 ? largest(stops) : NaN
   const work = openWorkOf(sim)!
-  const measured = yield* end !== undefined && end <= plan.horizon
-    ? runAndDrain(running, work, end)
-    : runUnderLoad(running, work)
+  const measured = yield* end <= plan.horizon ? runAndDrain(running, work, end) : runUnderLoad(running, work)
   return { ...measured, remarks: measured.remarks.filter((remark) => !isOfSteadyState(remark)) }
 }
 
@@ -40,46 +39,50 @@ function* runUnderLoad(running: Running, work: OpenWork): Stretch<Measured> {
   const reading = read(running, follower.stop)
   const result = resultOf(running, reading, true)
   const cohorts = cohortsBehind(running.model, work, reading)
-  work.admitOnly(() => false)
+  work.endWindow()
   yield* follower.follow({ requests: work.requests, messages: work.messages }, { isLoaded: true })
   return withCohorts(running, cohorts, reading, result, follower.isStuck)
 }
 
-/** A load stops by the horizon, at `end`. The run goes on until its work is done. */
+/** Some loads stop by the horizon, the last at `end`. The run goes on until their work is done. */
 function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Measured> {
   const { model, sim, plan } = running
   const drained = new Drained(running, work)
   const averages = new Averages(sim, plan.warmUp)
   const follower = new Follower(running, work)
-  const { endless, script } = plan.scenario
+  const goesOn = plan.scenario.endless.length > 0
 
   // The window of the drained parts. Beside another load, the horizon may be later for the sake of that load.
-  const isOpenEnded = plan.horizon === Infinity || (end === 0 && endless.length > 0)
-  yield* follower.runUntil(isOpenEnded || (endless.length > 0 && end > plan.warmUp) ? end : plan.horizon)
+  const isBatch = plan.horizon === Infinity || (goesOn && end === 0)
+  yield* follower.runUntil(isBatch || (goesOn && end > plan.warmUp) ? end : plan.horizon)
   averages.endWindow()
-  if (isOpenEnded) yield* follower.follow(drained.work(), { onEnd: () => averages.endWindow() })
-  const atEndOfLoad = isOpenEnded ? undefined : readIfPossible(running, follower.stop)
-  const keepsUp = atEndOfLoad !== undefined && drained.keepsUp(atEndOfLoad)
-  const ofLateEnds = isOpenEnded || keepsUp ? [] : drained.lateEnds()
+  const endOfArrivals = sim.now
+  const atEndOfArrivals = isBatch ? undefined : readIfPossible(running, follower.stop)
+  const fits = atEndOfArrivals !== undefined && drained.keepsUp(atEndOfArrivals)
+  const ofLateEnds = drained.lateEnds()
+  // The window lasts until the work has ended if that is a batch, or if visits send further requests.
+  const own = drained.work()
+  const isExtended = (): boolean => isBatch || own.requests!.some(({ latest }) => latest >= endOfArrivals)
+  const onEnd = (): void => (isExtended() ? averages.endWindow() : undefined)
+  yield* follower.follow(own, { untilLastVisit: !isBatch, onEnd })
+  const keepsUp = fits && !isExtended()
 
   // The window of the other parts.
-  if (plan.horizon < Infinity && sim.now < plan.horizon) yield* follower.runUntil(plan.horizon)
-  const atHorizon = endless.length > 0 ? read(running, follower.stop) : undefined
-  const horizon = sim.now
+  if (goesOn && plan.horizon < Infinity) yield* follower.runUntil(plan.horizon)
+  const atHorizon = goesOn ? read(running, follower.stop) : undefined
+  const horizon = plan.horizon < Infinity ? plan.horizon : sim.now
 
-  work.admitOnly(drained.has)
-  if (script.sources === undefined) {
-    // The model may have a load that it does not declare, so its requests count only while a visit may send them.
-    yield* follower.follow({ jobs: drained.laterProcesses() })
-    work.admitOnly(() => false)
-  }
-  yield* follower.follow({ ...drained.work(), requests: work.requests, messages: work.messages })
+  work.endWindow(drained.has)
+  const stopsProbes = keepsUp && !goesOn && drained.faults.length === 0
+  if (!follower.isStuck)
+    yield* follower.follow({ ...own, requests: work.requests, messages: work.messages }, { stopsProbes })
   audit(sim)
 
-  averages.fix(keepsUp ? drained.countsOnlyWork() : () => false)
+  averages.fix(keepsUp ? drained.countsOnlyWork(stopsProbes) : () => false)
   const atEnd = read(running, follower.stop)
-  const reading = drained.withOtherParts(withOwnRates(model, atEnd, atEndOfLoad), atHorizon)
-  const result = resultOf(running, { ...reading, remarks: [...reading.remarks, ...ofLateEnds] }, true, [], horizon)
+  const reading = drained.withOtherParts(isExtended() ? atEnd : withOwnRates(model, atEnd, atEndOfArrivals), atHorizon)
+  const remarks = [...reading.remarks, ...(keepsUp || isExtended() ? [] : ofLateEnds)]
+  const result = resultOf(running, { ...reading, remarks }, true, [], horizon)
   return withCohorts(running, cohortsBehind(model, work, atEnd), atEnd, result, follower.isStuck)
 }
 
@@ -90,7 +93,7 @@ function withOwnRates({ metrics }: Model, atEnd: Reading, inWindow: Reading | un
     const { unit, kind, quantile } = metrics[declaredName(name)]!
     if (early === null || late === null || quantile !== undefined || tallyOf(atEnd.given, name)) return [name, late]
     if (kind === 'utilisation') return [name, Math.max(early, Math.min(late, 1))]
-    return [name, unit.endsWith('/s') && Math.abs(early) > Math.abs(late) ? early : late]
+    return [name, /\/(s|min|h|d)$/.test(unit) && Math.abs(early) > Math.abs(late) ? early : late]
   })
   return { ...atEnd, responses: Object.fromEntries(responses) }
 }

@@ -33,7 +33,7 @@ export interface Scenario {
 
 export function scenarioOf(model: Model, p: Values): Scenario {
   const script = model.laws?.script?.(p) ?? {}
-  const { sources = sourcesIn(p) } = script
+  const { sources = loadsIn(p).map(([, load]): Source => ({ load })) } = script
   const listed = Array.isArray(p['faults']) ? (p['faults'] as unknown[]) : undefined
   const intensity = listed === undefined ? 1 : Number(p['intensity'] ?? 1)
   // The script of a system has the faults of its parts.
@@ -57,9 +57,6 @@ export function scenarioOf(model: Model, p: Values): Scenario {
   }
 }
 
-/** A source for each load pattern among some parameters. */
-export const sourcesIn = (p: object): Source[] => loadsIn(p).map(([, load]) => ({ load }))
-
 /** Each request takes the next value of a trace, which starts over after its last row. */
 function passesOfTraces({ laws = {}, run }: Model, p: Values, script: Script): number[] {
   if (run.horizon === Infinity) return []
@@ -74,6 +71,7 @@ function passesOfTraces({ laws = {}, run }: Model, p: Values, script: Script): n
 /** The fields that faults of parts and of networks share. */
 interface Fault extends Pick<SiteFault, 'at' | 'for' | 'every' | 'pick' | 'by'> {
   readonly kind: string
+  readonly parts?: readonly string[]
 }
 
 const isFault = (value: unknown): value is Fault => typeof value === 'object' && value !== null && 'kind' in value
@@ -90,15 +88,31 @@ function longest(time: Duration): number {
 export function episodesOf(fault: Fault, intensity: number): Episode[] {
   if (intensity === 0 || isInert(fault)) return []
   const { kind, at: from = 0, for: lasts = Infinity, every, by = 1 } = fault
-  if (kind === 'churn') return [{ from, to: from + longest(lasts), recurs: lasts === Infinity }]
+  const isDelay = kind === 'slow' || kind === 'load' || (kind === 'pause' && lasts !== Infinity)
+  const common = { from, mayLose: !isDelay, parts: fault.parts?.map((copy) => copy.split('.')[0]!) }
+  if (kind === 'churn') return [{ ...common, to: from + longest(lasts), recurs: lasts === Infinity }]
   if (every !== undefined) {
     const period = typeof every === 'number' ? every / intensity + meanTime(lasts) : Infinity
-    return [{ from, to: Infinity, recurs: true, ...(period < Infinity && { period }) }]
+    return [{ ...common, to: Infinity, recurs: true, ...(period < Infinity && { period }) }]
   }
   const to = from + longest(lasts) * intensity
-  if (kind === 'load') return [{ from, to, load: meanTime(by) }]
+  if (kind === 'load') return [{ ...common, to, load: meanTime(by) }]
   // At worst, all work waits for the end of the fault.
-  return [{ from, to, ...(to < Infinity && { speed: kind === 'slow' ? 1 / meanTime(by) : 0 }) }]
+  return [{ ...common, to, ...(to < Infinity && { speed: kind === 'slow' ? 1 / meanTime(by) : 0 }) }]
+}
+
+/** The faults that strike any of some parts; all faults for a model that has no parts. */
+export const faultsOn = ({ faults, lateFaults }: Scenario, reached?: readonly string[]): Episode[] =>
+  [...faults, ...lateFaults].filter(
+    ({ parts }) => !reached || !parts?.length || parts.some((part) => reached.includes(part)),
+  )
+
+/** Whether a fault may keep some requests of an account from ever ending. In a system, the account is that of a part. */
+export function mayLose(scenario: Scenario, account: string): boolean {
+  const part = account.split('.')[0]!
+  const sources = [...scenario.stopping, ...scenario.endless].filter(({ parts }) => parts?.includes(part))
+  const reached = sources.length > 0 ? sources.flatMap(({ parts = [] }) => parts) : undefined
+  return faultsOn(scenario, reached).some((fault) => fault.mayLose)
 }
 
 function episodesOfLoad(load: ArrivalPattern | ChangingPopulation, faults: readonly Episode[]): Episode[] {

@@ -17,6 +17,7 @@ import { usesOwnPolicy } from './policy/policy.ts'
 import { PolicyError } from './policy/start.ts'
 import { toDigits } from '../values/numbers.ts'
 import { caught } from '../values/value-problem.ts'
+import { notingArrivals } from './drained.ts'
 import { drivers, runSeries } from './drivers.ts'
 import { type Running, runUntil, type Stretch } from './measure.ts'
 import { planOfRun } from './plan.ts'
@@ -153,11 +154,12 @@ export function* simulateInStretches(
     queues.look()
     look?.(sim, queues.longest)
   })
-  if (plan.kind === 'scenario') OpenWork.open(sim, plan.warmUp)
+  const work = plan.kind === 'scenario' ? OpenWork.open(sim, plan.warmUp) : undefined
+  const mayHaveVisits = work && plan.scenario.stopping.length > 0 && plan.scenario.script.sources === undefined
   begins?.(sim)
   let read: (() => Given) | undefined
   try {
-    read = model.build(sim, plan.p)
+    read = model.build(sim, mayHaveVisits ? notingArrivals(plan.p, work) : plan.p)
     const running: Running = {
       model,
       run,
@@ -166,7 +168,6 @@ export function* simulateInStretches(
       values,
       p: plan.p,
       queues,
-      firstProcesses: sim.spawned,
       read,
       isPaused: (stop) => stop === 'stopped' && (sim.isPaused || isPaused?.() === true),
     }

@@ -17,6 +17,10 @@ export interface Episode {
   /** The factors on the arrival rate and on the capacity meanwhile; default 1. */
   readonly load?: number
   readonly speed?: number
+  /** Set for a fault that may keep a request from ever ending. */
+  readonly mayLose?: boolean
+  /** The parts that a fault of a system strikes. */
+  readonly parts?: readonly string[] | undefined
   /** What charts call a fault that a model describes with parameters of its own. */
   readonly label?: string
 }

@@ -1,6 +1,7 @@
 /** The load and the time scales of a swarm, which set the length of a default run. All rest on lower bounds of its times. */
 import { queueing, type SlowTime } from '../../framework/run-length/slow-times.ts'
 import type { Laws } from '../../framework/model/definition.ts'
+import { clientsOf } from '../../algorithms/clients/workload-keys.ts'
 import { isCrowd, type BitTorrent, typicalUpload } from './parameters.ts'
 import { covered, distributionBound, slowestDownlink } from './theory.ts'
 
@@ -48,6 +49,7 @@ export const leastStay = (p: BitTorrent): number => (isCrowd(p) ? endOfCrowd(p) 
 export const pace: Laws<BitTorrent, never> = {
   load: covered.load((p) => (queuesAtSeeds(p) ? p.arrivalRate * seedTime(p) : 0)),
   jobTimes: timeScales,
+  script: (p) => clientsOf(p, !isCrowd(p)),
   steadyRate: (p) => (isCrowd(p) ? undefined : p.arrivalRate),
   endsAt: (p) => (isCrowd(p) ? endOfCrowd(p) : Infinity),
   // A run that begins with a one club is about what becomes of it.

@@ -59,6 +59,7 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
     const growing = p.backoffFactor > 1 ? startBackoff(sim, `${poolOf(name)}.backoff`, backoff) : undefined
     this.pauseOf = (message) => growing?.next(message, this.full) ?? p.pause
     this.seen = observe(sim, name)
+    this.seen.account.mayStrand = p.deliveries === Infinity
     this.seen.consumers += p.consumers
     this.present = new Contribution(this.seen.present, p.consumers < Infinity ? p.consumers : 0)
     this.seen.members.push(this)

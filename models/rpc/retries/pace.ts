@@ -3,6 +3,7 @@ import { hasNetwork, messageLoss } from '../../framework/network/stated.ts'
 import { goneAfter, keptFor, type SlowTime } from '../../framework/run-length/slow-times.ts'
 import type { Laws } from '../../framework/model/definition.ts'
 import { closedLoop, paceOf } from '../../algorithms/clients/pace.ts'
+import { clientsOf } from '../../algorithms/clients/workload-keys.ts'
 import { faultsLoseFromStart } from '../../algorithms/hosts/stated-faults.ts'
 import type { Remark } from '../../framework/metrics/remarks.ts'
 import { attemptLimit, isOpen, recognisesDuplicates, type Settings } from './parameters.ts'
@@ -104,7 +105,8 @@ export const pace = {
   ends: (p) => p.calls < Infinity,
   endsAt: (p) => p.calls / (isOpen(p) ? p.arrivalRate : ofFirstAttempts.steadyRate(p)!),
   scripted: (p, warmUp) => p.outageLength > 0 && p.outageStart + p.outageLength > warmUp,
-  script: ({ outageStart: from, outageLength: length }) => ({
-    faults: length > 0 ? [{ from, to: from + length, speed: 0, label: 'outage' }] : [],
-  }),
+  script(p) {
+    const outage = { from: p.outageStart, to: p.outageStart + p.outageLength, speed: 0, label: 'outage' }
+    return { ...clientsOf(p, isOpen(p)), faults: p.outageLength > 0 ? [outage] : [] }
+  },
 } satisfies Laws<Settings, never>

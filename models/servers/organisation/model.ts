@@ -40,6 +40,7 @@ import { covered, jobTimes, load, pace, slow, steadyState, withMissesByClass } f
 import {
   classMetrics,
   classProblem,
+  clientsOf,
   forAnyWorkload,
   ofEachClass,
   unboundedTimes,
@@ -143,6 +144,7 @@ export default defineModel({
   always: (p) => (effective(p).backlog === Infinity && p.admission === 'all' ? { rejection: 0, success: 1 } : {}),
   laws: {
     ...forAnyWorkload<Organisation>({ ...pace, load: covered.load(load), jobTimes, slow }, withMissesByClass),
+    script: (p) => clientsOf(p, closedClients(p) === 0),
     scripted: () => false,
     patience: (p) => (p.admission === 'all' && p.synRetries === 0 && !p.lastSynWaits && !mayLose(p) ? Infinity : 0),
     unbounded: [...unboundedTimes, 'meanWait'],

@@ -5,7 +5,7 @@ import { planSettings, pointsOf, type RunSpec } from '../../../study/design/plan
 import type { ResolvedStudy } from '../../../study/resolved.ts'
 import { Journal } from '../../store/journal.ts'
 import { withStoredIds } from '../../store/stored-ids.ts'
-import { pilotSpecs } from '../pilot-runs.ts'
+import { endsByItself, pilotSpecs } from '../pilot-runs.ts'
 import { computedOf, withComputed } from '../../../study/metrics/derived-metrics.ts'
 import { AtOneDetail } from '../one-detail.ts'
 import { samplerOf } from '../sampler.ts'
@@ -34,7 +34,7 @@ export function hasOtherSeries(whole: ResolvedStudy, folder: string): boolean {
     const { series } = variant.study.rules
     if (series === undefined || !existsSync(join(own, 'series.csv'))) return false
     // The series of runs that end by themselves have a horizon that only a run can tell.
-    if (variant.study.description.horizon === Infinity) return false
+    if (pointsOf(variant.study).some((point) => endsByItself(variant.study, point))) return false
     const study = withStoredIds(variant.study, own)
     const saved = Journal.savedIds(own, undefined, idRuleOf(study))
     return saved.size > 0 && !pilotSpecs(planSettings(study), pointsOf(study), series).some(({ id }) => saved.has(id))

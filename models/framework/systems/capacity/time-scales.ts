@@ -279,7 +279,14 @@ export function scriptOf(graph: FlowGraph, p: Values, sources: readonly SystemPa
         known.some(({ part }) => part === name) || starters.includes(graph.get(name)!)
       return highest >= 1 || (parts?.every(isKnown) ?? true) ? highest : 0
     },
-    rateAt: (name) => demands().find(({ part }) => part === name)?.rate ?? 0,
+    rateAt(name) {
+      // Closed-loop clients slow down to the capacity of their bottleneck.
+      const excess = largest([
+        1,
+        ...demands().map(({ rate, closedRate, capacity }) => (closedRate > 0 ? rate / capacity || 0 : 0)),
+      ])
+      return (demands().find(({ part }) => part === name)?.rate ?? 0) / excess
+    },
   }
 }
 
