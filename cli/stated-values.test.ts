@@ -3,6 +3,8 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
 import { replicate, sweep } from '../experiments/api/index.ts'
+import { changesSince } from '../experiments/run/store/study-of-folder.ts'
+import { loadWholeStudy } from '../experiments/study/files/load-study.ts'
 import { singleRun } from '../experiments/study/files/named-model.ts'
 import { simulate } from '../models/framework/index.ts'
 import rpc from '../models/rpc/retries/model.ts'
@@ -200,6 +202,24 @@ describe('unlimited', () => {
     expect((await runHere(...words)).err).toContain('lookups is unlimited, so the run would never end: give a horizon.')
   })
 })
+
+it.each([
+  ['none', '', 'transport: tcp'],
+  ['linux', 'transport: datagrams', ''],
+])(
+  'tells an edit from a former default when packing, with like: %s, from "%s" to "%s"',
+  async (like, before, after) => {
+    const text = (keys: string): string => `model: servers/organisation
+network: { latency: 1ms, ${keys} }
+fix: { like: ${like}, arrivalRate: 5/s }
+run: { warmUp: 0s, horizon: 1s, replications: 2 }`
+    const file = study(text(before))
+    const out = join(folder.path, `edited-${like}`)
+    await runHere('sweep', file, '--out', out, '--executor', 'serial')
+    writeFileSync(file, text(after))
+    expect(changesSince(await loadWholeStudy(file), out, true)).toEqual(['network.transport'])
+  },
+)
 
 it('caps no stated back-off by a default', () => {
   const failing = { calls: 1, requestLoss: 0, replyLoss: 0, errorShare: 1, attempts: 4 }

@@ -8,10 +8,8 @@ const beforeAuto: Values = { 'network.queue': 100, transferUnit: 'piece', bandwi
 /** By model, the default of `backoffCap` up to release 2.0, s. It is now `unlimited`. */
 const formerBackoffCap: Values = { 'rpc/retries': 1, 'rpc/optimistic-update': 2 }
 
-function hasFormerBackoffCap({ model, shownParameters = [] }: StudyDescription, point: Values, fixed: Values): boolean {
-  const wasStated = shownParameters.some(({ name }) => name === 'backoffCap')
-  return point['backoffCap'] === 'unlimited' && fixed['backoffCap'] === formerBackoffCap[model] && !wasStated
-}
+const hasFormerBackoffCap = ({ model }: StudyDescription, point: Values, fixed: Values): boolean =>
+  point['backoffCap'] === 'unlimited' && fixed['backoffCap'] === formerBackoffCap[model]
 
 /** By parameter, the default of release 2.0 that other values now override, as `like: linux` does. */
 const beforeImplied: Values = { 'network.transport': 'datagrams', 'network.routes': 'single' }
@@ -34,13 +32,14 @@ export const withAutomaticQueue = (stored: Values): Values =>
 
 /**
  * A design point with the former defaults that some results have.
+ * A value that the present or the stored study states is no default.
  * @param fixed the values that all their design points share
  * @param withEffect whether to take also the defaults that give other numbers
  * @param ineffective the parameters that have no effect at this point
  */
 export function withFormerDefaults(
   point: Values,
-  stored: StudyDescription,
+  { asked, stored }: { readonly asked: StudyDescription; readonly stored: StudyDescription },
   fixed: Values,
   withEffect: boolean,
   ineffective: readonly string[],
@@ -50,8 +49,12 @@ export function withFormerDefaults(
   const former = Object.entries(beforeAuto).filter(
     ([name, value]) => point[name] === 'auto' && fixed[name] === value && counts(name),
   )
-  const takesCap = withEffect || ineffective.includes('backoffCap')
+  const isDefault = (name: string): boolean =>
+    [asked, stored].every(({ shownParameters = [] }) => shownParameters.every((shown) => shown.name !== name))
+  const takesCap = isDefault('backoffCap') && (withEffect || ineffective.includes('backoffCap'))
   const cap = takesCap && hasFormerBackoffCap(stored, point, fixed) && { backoffCap: fixed['backoffCap']! }
-  const ofNetwork = Object.entries(beforeImplied).filter(([name, value]) => withEffect && fixed[name] === value)
+  const ofNetwork = Object.entries(beforeImplied).filter(
+    ([name, value]) => withEffect && fixed[name] === value && isDefault(name),
+  )
   return { ...point, ...Object.fromEntries([...former, ...ofNetwork]), ...cap }
 }

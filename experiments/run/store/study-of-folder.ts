@@ -180,7 +180,7 @@ function changedValues(asked: Study, folder: string, { design, study: stored }: 
   const { fixed = {}, points: count } = design
   const study = withStoredIds(asked, folder)
   const asStored = study.points.map((point) =>
-    withFormerDefaults(point, stored, fixed, isPacked, withoutEffect(study.model, point)),
+    withFormerDefaults(point, { asked: asked.description, stored }, fixed, isPacked, withoutEffect(study.model, point)),
   )
   const points = pointsOf({ description: { added: { ...study.description.added, ...stored.added } }, points: asStored })
   const known = new Set(points.map(({ id }) => id))
