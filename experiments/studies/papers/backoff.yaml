@@ -2,6 +2,8 @@
 model: rpc/optimistic-update
 title: Competing clients with back-off and jitter
 question: What does jitter save competing clients? Brooker, Exponential backoff and jitter, AWS Architecture Blog (2015).
+fix:
+  backoffCap: 2s
 vary:
   policy: [immediate, exponential, equal, full, decorrelated]
   clients: [10, 30, 50, 70, 100, 130, 160, 190]
