@@ -138,6 +138,16 @@ describe('a cycle', () => {
   })
 })
 
+it('measures whole passes of a trace in a system whose closed-loop clients do not think', async () => {
+  save('passes.csv', ['work (ms)', ...Array.from({ length: 3000 }, (_, i) => (i < 1500 ? 50 : 150))])
+  const system = {
+    clients: { part: 'closed-clients', number: 10, think: 0, calls: 'app' },
+    app: { part: 'station', servers: 2, work: 'trace(passes.csv)' },
+  }
+  // A window has an error of a few requests in thousands.
+  expect((await measure({ system })).row('clients.throughput').estimate).toBeCloseTo(2 / 0.1, 1)
+})
+
 describe('the rates of a log', () => {
   const system = {
     clients: { part: 'open-clients', rate: log, calls: 'app' },

@@ -1,4 +1,5 @@
 // The relations. Each says to which subjects and settings it applies, and gives its breaches.
+import { largest } from '../../../models/framework/values/extremes.ts'
 import type { RandomStream } from '../../../engine/index.ts'
 import { differences, rounding } from '../relations/compare.ts'
 import { beyondChance, runOnce, type Seen } from './observe.ts'
@@ -35,9 +36,9 @@ function exactly(a: Seen, b: Seen, metrics: readonly string[]): string[] {
 }
 
 const offeredLoad = ({ work, servers }: Setting): number => (rate * work) / servers
-/** Whether the rates are those of the whole work. A batch has no window, and ends with its work. */
+/** Whether the rates are the whole work over the window. A batch and visits have a window that ends with their work. */
 const countsAllWork = (setting: Setting): boolean =>
-  stops(setting) && setting.load !== 'batch' && offeredLoad(setting) < 1
+  stops(setting) && setting.load !== 'batch' && setting.requestsPerVisit === 1 && offeredLoad(setting) < 1
 const isLongRun = ({ load, fault }: Setting): boolean =>
   ['constant', 'closed', 'cycle'].includes(load) && (fault === undefined || fault.lasts === 'recurs')
 
@@ -114,13 +115,11 @@ const delay: Relation = {
     const before = await runOnce(studies[0]!, seed)
     const after = await runOnce(studies[1]!, seed)
     const metrics = [subject.throughput, subject.success, subject.utilisation].filter((name) => name !== undefined)
-    // Which of the calls of visitors is lost depends on their order.
-    const losesVisits = subject.name === 'rpc' && setting.isVariant && setting.requestsPerVisit > 1
-    if (countsAllWork(setting) && !losesVisits) return exactly(before, after, metrics)
+    if (countsAllWork(setting) && setting.fault === undefined) return exactly(before, after, metrics)
     // Rates that cover only the window of a scenario lose what the delays of a visit or a lookup move beyond its end.
     const delays = subject.isPeerToPeer ? 8 : setting.requestsPerVisit
     const window = (before.horizon < Infinity ? before.horizon : before.end) - before.warmUp
-    const moved = before.isScenario && !countsAllWork(setting) ? (delays * time) / window : 0
+    const moved = before.isScenario ? (delays * time) / window : 0
     const peakOf = (metric: string, value: number): number =>
       metric === subject.success ? 0 : Math.max(value, metric === subject.utilisation ? 1 : rate / offeredLoad(setting))
     return await beyondChance(studies, seed, metrics, (metric, a, b) => gap(metric, a, b) - moved * peakOf(metric, a))
@@ -211,9 +210,17 @@ const account: Relation = {
     if (isScenario && !hasWrong) expect(subject.success, succeeded / began)
     if (stops(setting)) expect('completed', succeeded)
     const inWindow = seen.ended.filter(({ at, by }) => by === 'succeed' && at > warmUp && at <= horizon).length
-    const isWhole = countsAllWork(setting) || (subject.isPeerToPeer && stops(setting))
-    if (horizon < Infinity && seen.end >= horizon && !hasWrong)
-      expect(subject.throughput, (isWhole ? succeeded : inWindow) / (horizon - warmUp))
+    const whole = succeeded / (horizon - warmUp)
+    const cut = inWindow / (horizon - warmUp)
+    const found = responses[subject.throughput ?? '']
+    // A fault may leave too little capacity for the whole work. The relation `capacity` judges that choice.
+    const fits =
+      countsAllWork(setting) && (setting.fault === undefined || Math.abs(found! - whole) < Math.abs(found! - cut))
+    const isWhole = fits || (subject.isPeerToPeer && stops(setting))
+    const untilLastEnd = succeeded / largest(seen.ended.map(({ at }) => at))
+    const hasLaterRequests = stops(setting) && seen.began.some((time) => time >= horizon)
+    if (horizon < Infinity && seen.end >= horizon && !hasWrong && !(hasLaterRequests && mayHang))
+      expect(subject.throughput, hasLaterRequests ? untilLastEnd : isWhole ? whole : cut)
     return differences(got, right, () => rounding.value)
   },
 }

@@ -185,7 +185,7 @@ const chord: Subject = {
       lookupInterval: 4,
     }
     const lookups = load === 'constant' && isVariant ? churn : { arrivalRate }
-    const ring = { nodes: 8, keys: 80, successors: 3, ...(load === 'constant' && { lookups: 400 }) }
+    const ring = { nodes: 8, keys: 80, ...(load === 'constant' && { lookups: 400 }) }
     const fix = { ...ring, ...lookups, ...(!fault && { latency: delay || work }) }
     return { model: 'p2p/chord', fix, ...onNetwork(faultsAt({ role: 'nodes', hosts: [1, 2] })) }
   },

@@ -354,6 +354,7 @@ export class RequestAccount {
         isCarried: this.isCarried(),
         total,
         metrics,
+        ofMessages: this.options.ofMessages === true,
         mayStrand: this.mayStrand,
       },
     }

@@ -36,6 +36,7 @@ export interface Account {
     readonly isCarried: boolean
     /** See `AccountOptions`. */
     readonly total: number | undefined
+    readonly ofMessages: boolean
     readonly mayStrand: boolean
     readonly metrics: readonly string[]
   }
@@ -78,7 +79,7 @@ export function remarksOn(
   const waits = waitRemarks.map((remark) => withSpared(remark, report.censored, accounts))
   // A backlog says more than the requests that wait for it.
   const isExplained = ({ source, edges }: Account): boolean =>
-    edges?.metrics.length === 0 &&
+    (edges?.metrics.length === 0 || edges?.ofMessages === true) &&
     waits.some(({ kind, spares = [] }) => kind === 'censored' && !spares.includes(source))
   const sparingOthers = (remark: Remark): Remark => {
     const spares = accounts.map(({ source }) => source).filter((source) => source !== remark.subject)

@@ -50,7 +50,7 @@ export class Drained {
     this.#running.plan.scenario.endless.length === 0 || this.#parts.includes(partOf(name))
 
   /** The open work of the drained parts. */
-  work(): Work {
+  work(): Required<Work> {
     const { model, sim } = this.#running
     const { requests, messages, visits, jobs } = this.#work
     const isDrained = ({ account }: Cohort): boolean => this.has(account.name)
@@ -98,7 +98,7 @@ export class Drained {
       (load === undefined ? 1 - speed : Math.max(0, 1 - 1 / load))
     const capacity = this.faults.reduce((left, fault) => left - lostShare(fault), 1)
     const load = meanLoadOf(model, p, this.#reached)
-    if (load > 0) return load < capacity
+    if (load > 0) return load <= capacity
     const isQueue = ({ kind, subject, biases, text }: Remark): boolean =>
       kind === 'censored' && !biases && text !== '' && (this.#reached?.includes(partOf(subject)) ?? true)
     return capacity === 1 && !atEnd.remarks.some(isQueue)
@@ -106,8 +106,7 @@ export class Drained {
 
   /** A warning if rates end at the horizon, and most requests later. */
   lateEnds(): Remark[] {
-    const { requests = [] } = this.work()
-    if (!requests.some(({ open, latency, failed }) => open > latency.count + failed)) return []
+    if (!this.work().requests.some(({ open, latency, failed }) => open > latency.count + failed)) return []
     const text =
       'Most requests end after the last arrival, and rates cover only the time until then. To measure until the last request has ended, set the horizon to Infinity.'
     return [{ kind: 'misleading', subject: 'throughput', text }]

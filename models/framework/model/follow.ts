@@ -7,12 +7,15 @@ import { type Running, runUntil, type Stretch } from './measure.ts'
 import { faultsOn, mayLose } from './scenario.ts'
 
 /** Open work gets at least this many further horizons. A queue that is served in order drains in them up to a load of 5. */
-export const furtherHorizons = 4
+const furtherHorizons = 4
 /**
  * Timers may go on for ever, so work that makes no progress is given up after a number of events. That number is high for
  * requests and messages that no fault can have lost: they are probably slow, and the events those of another load.
  */
 const idleEvents = { lost: 1e5, slow: 2e6 }
+
+/** A process that an arrival has started may send requests for ever. Such visits get this many times the events of the window. */
+const processFactor = 100
 
 /** Some of the open work of a run. */
 export type Work = Partial<Pick<OpenWork, 'requests' | 'messages' | 'visits' | 'jobs'>>
@@ -69,9 +72,13 @@ export class Follower {
     const deadline = start * (1 + furtherHorizons)
     const calmFrom = largest([0, ...faultsOn(plan.scenario).map(lastChange)])
     const safe = [...requests, ...messages].filter(({ account }) => !mayLose(plan.scenario, account.name))
+    const mostEvents =
+      untilLastVisit && this.#account.arrived.size > 0 ? sim.executed * processFactor + idleEvents.slow : Infinity
     const backlog = new Backlog(work)
     let progress = { time: start, events: sim.executed }
-    while (this.stop === 'horizon' && !backlog.isEmpty && (!untilLastVisit || inAmounts(work.visits) > 0)) {
+    const isDone = (): boolean => backlog.isEmpty || (untilLastVisit && inAmounts(work.visits) === 0)
+    while (this.stop === 'horizon' && !isDone()) {
+      if (sim.executed > mostEvents) return this.#giveUp()
       const idle = sim.now > Math.max(deadline, calmFrom) ? sim.executed - progress.events : 0
       if (idle > idleEvents.lost && (idle > idleEvents.slow || inCohorts(safe) === 0)) return this.#giveUp()
       this.#account.isEnding = stopsProbes || backlog.hasOnlyJobs

@@ -7,7 +7,7 @@
 import { type StopReason, TimeWeighted } from '../../../engine/index.ts'
 import { Averages } from '../metrics/averages.ts'
 import { declaredName } from '../metrics/levels.ts'
-import { type OpenWork, openWorkOf } from '../metrics/open-work.ts'
+import { type Cohort, type OpenWork, openWorkOf } from '../metrics/open-work.ts'
 import { censoredFraction, type Remark } from '../metrics/remarks.ts'
 import { largest } from '../values/extremes.ts'
 import { caught } from '../values/value-problem.ts'
@@ -62,9 +62,11 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
   const ofLateEnds = drained.lateEnds()
   // The window lasts until the work has ended if that is a batch, or if visits send further requests.
   const own = drained.work()
-  const isExtended = (): boolean => isBatch || own.requests!.some(({ latest }) => latest >= endOfArrivals)
+  const isExtended = (): boolean => isBatch || own.requests.some(({ latest }) => latest >= endOfArrivals)
   const onEnd = (): void => (isExtended() ? averages.endWindow() : undefined)
-  yield* follower.follow(own, { untilLastVisit: !isBatch, onEnd })
+  yield* follower.follow(own, { untilLastVisit: true, onEnd })
+  for (const cohort of own.requests) cohort.admits = false
+  if (isExtended() && !follower.isStuck) yield* follower.follow(own, { onEnd })
   const keepsUp = fits && !isExtended()
 
   // The window of the other parts.
@@ -74,8 +76,9 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
 
   work.endWindow(drained.has)
   const stopsProbes = keepsUp && !goesOn && drained.faults.length === 0
-  if (!follower.isStuck)
-    yield* follower.follow({ ...own, requests: work.requests, messages: work.messages }, { stopsProbes })
+  if (!follower.isStuck) yield* follower.follow(own, { stopsProbes })
+  const isLoaded = ({ account }: Cohort): boolean => !drained.has(account.name)
+  yield* follower.follow({ requests: work.requests.filter(isLoaded), messages: work.messages.filter(isLoaded) })
   audit(sim)
 
   averages.fix(keepsUp ? drained.countsOnlyWork(stopsProbes) : () => false)

@@ -191,5 +191,5 @@ export function meanLoadOf({ laws = {} }: Model, p: Values, parts?: readonly str
   const constant = Object.entries(p).filter(([name, value]) => !(isPattern(value) && name.endsWith('.varying')))
   const calm = { ...Object.fromEntries(constant), ...('network.faults' in p && { 'network.faults': [] }) }
   // A limited queue hides an overload from the offered load.
-  return offeredLoad(laws, calm) || Number(laws.saturates?.(calm) ?? false)
+  return offeredLoad(laws, calm) || (laws.saturates?.(calm) ? Infinity : 0)
 }

@@ -32,16 +32,19 @@ export const observe = observations(
   (sim, name) => {
     const account = new RequestAccount(sim, name, {
       ofMessages: true,
+      metrics: [`${name}.tries`, `${name}.dead`],
       statistics: { latency: `${name}.time`, succeeded: `${name}.done` },
     })
     const seen = {
-      /** The jobs, from their acceptance until they are completed or dead-lettered. */
+      /** @internal The jobs, from their acceptance until they are completed or dead-lettered. */
       account,
       waiting: sim.timeWeighted(`${name}.queue`),
       /** Consumers that have a job. */
       busy: sim.timeWeighted(`${name}.busy`),
       waits: sim.tally(`${name}.wait`),
+      times: account.latency,
       given: sim.tally(`${name}.deliveries`),
+      finished: account.succeeded,
       letters: sim.counter(`${name}.dead`),
       /** In the whole run: the deliveries that a consumer has begun, and those that it has finished after the visibility time-out. */
       deliveries: { begun: 0, expired: 0 },
@@ -64,8 +67,8 @@ export const observe = observations(
     meanWait: ({ waits }) => waits.mean,
     /** Longest time from the acceptance of a job until a consumer has it for the first time, s. */
     longestWait: ({ waits }) => waits.max,
-    meanTime: ({ account }) => account.latency.mean,
-    done: ({ account }) => account.succeeded.rate,
+    meanTime: ({ times }) => times.mean,
+    done: ({ finished }) => finished.rate,
     tries: ({ given }) => given.mean,
     dead: ({ letters }) => letters.rate,
   },

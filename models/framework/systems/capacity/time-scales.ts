@@ -277,7 +277,7 @@ export function scriptOf(graph: FlowGraph, p: Values, sources: readonly SystemPa
       // The traffic equations say nothing of the parts behind a cache or a limiter.
       const isKnown = (name: string): boolean =>
         known.some(({ part }) => part === name) || starters.includes(graph.get(name)!)
-      return highest >= 1 || (parts?.every(isKnown) ?? true) ? highest : 0
+      return highest > 1 || (parts?.every(isKnown) ?? true) ? highest : 0
     },
     rateAt(name) {
       // Closed-loop clients slow down to the capacity of their bottleneck.
@@ -285,7 +285,8 @@ export function scriptOf(graph: FlowGraph, p: Values, sources: readonly SystemPa
         1,
         ...demands().map(({ rate, closedRate, capacity }) => (closedRate > 0 ? rate / capacity || 0 : 0)),
       ])
-      return (demands().find(({ part }) => part === name)?.rate ?? 0) / excess
+      const { rate = 0, capacity = Infinity } = demands().find(({ part }) => part === name) ?? {}
+      return Math.min(rate / excess || (startRate(graph, p) ?? 0), capacity)
     },
   }
 }
