@@ -215,7 +215,8 @@ const account: Relation = {
     const found = responses[subject.throughput ?? '']
     // A fault may leave too little capacity for the whole work. The relation `capacity` judges that choice.
     const fits =
-      countsAllWork(setting) && (setting.fault === undefined || Math.abs(found! - whole) < Math.abs(found! - cut))
+      countsAllWork({ ...setting, requestsPerVisit: 1 }) &&
+      (setting.fault === undefined || Math.abs(found! - whole) < Math.abs(found! - cut))
     const isWhole = fits || (subject.isPeerToPeer && stops(setting))
     const untilLastEnd = succeeded / largest(seen.ended.map(({ at }) => at))
     const hasLaterRequests = stops(setting) && seen.began.some((time) => time >= horizon)
