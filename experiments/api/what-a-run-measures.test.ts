@@ -291,6 +291,23 @@ describe('work that never ends', () => {
     ;(await measure({ system, faults, run: few })).expectMeasured('clients.meanLatency', 100)
   })
 
+  it('neither ends thinking visitors, nor lengthens the window of another load', async () => {
+    const system = {
+      users: { part: 'sessions', rate: log, requests: 2, think: 100, calls: 'web' },
+      web: { part: 'station', servers: 10, work: 0.01 },
+      others: { part: 'open-clients', rate: 500, calls: 'db' },
+      db: { part: 'station', servers: 10, work: 0 },
+    }
+    const faults = [
+      { kind: 'partition', part: 'web', at: 8.95 },
+      { kind: 'crash', part: 'db', at: 2, for: 5 },
+    ]
+    const { expectMeasured } = await measure({ system, faults, run: few })
+    // 90 first requests succeed. The other 10 hang, and so do the 90 second requests.
+    expectMeasured('users.success', 90 / 190)
+    expectMeasured('others.success', 0.5)
+  })
+
   it('is not a message that has a limited number of deliveries', async () => {
     const system = {
       clients: { part: 'open-clients', rate: 1, class: 'small 90%, large 10%', calls: 'queue' },

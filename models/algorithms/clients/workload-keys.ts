@@ -208,7 +208,7 @@ function withVisits(p: Partial<WorkloadSettings>, times: readonly SlowTime[]): S
 
 /** The one source of a model's requests: its arrivals in an open loop, and otherwise its clients. */
 export const clientsOf = (p: object, isOpen: boolean): Script => ({
-  sources: [{ load: loadsIn(p).find(([, load]) => isPattern(load) === isOpen)?.[1] }],
+  sources: [{ load: loadsIn(p).find(([, load]) => isPattern(load) === isOpen)?.[1], hasVisits: hasVisits(p) }],
 })
 
 type LawsOfLoad<P> = Pick<

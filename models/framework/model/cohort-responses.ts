@@ -118,10 +118,15 @@ export function withCohorts(
     .filter(({ kind, subject }) => kind !== 'hanging' || !followed.includes(subject))
     .map((remark) => (remark.kind === 'censored' ? atEndOfWindow(remark, exempts.length > 0) : remark))
   const remarks = [...ofWindow, ...ofCohorts, ...censoredTallies(given, ofWindow)].map((remark) =>
-    ['censored', 'short'].includes(remark.kind) && exempts.length > 0 ? { ...remark, exempts } : remark,
+    ['censored', 'short'].includes(remark.kind) && exempts.length > 0 && remark.subject !== cutOffLoad
+      ? { ...remark, exempts }
+      : remark,
   )
   return { ...result, responses, sketches, remarks }
 }
+
+/** The subject of a warning about work that was given up. It concerns the cohorts too. */
+export const cutOffLoad = 'the load that stops'
 
 const advice = {
   slow: 'The latencies leave them out. Use a longer horizon.',

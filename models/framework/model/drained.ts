@@ -7,6 +7,7 @@ import type { Amount, Cohort, OpenWork } from '../metrics/open-work.ts'
 import type { Remark } from '../metrics/remarks.ts'
 import { type ArrivalPattern, isPattern } from '../parameters/arrivals/arrival-kinds.ts'
 import type { Episode } from '../run-length/episodes.ts'
+import { cutOffLoad } from './cohort-responses.ts'
 import type { Work } from './follow.ts'
 import type { Reading, Running } from './measure.ts'
 import { faultsOn, meanLoadOf } from './scenario.ts'
@@ -102,6 +103,26 @@ export class Drained {
     const isQueue = ({ kind, subject, biases, text }: Remark): boolean =>
       kind === 'censored' && !biases && text !== '' && (this.#reached?.includes(partOf(subject)) ?? true)
     return capacity === 1 && !atEnd.remarks.some(isQueue)
+  }
+
+  /** Whether visits have sent requests from a time on. In a model of the user's, one account may count the steps of another. */
+  hasRequestsFrom(time: number): boolean {
+    const cohorts = this.#work.requests.filter(({ account }) => this.has(account.name))
+    const later = cohorts.filter(({ latest }) => latest >= time).length
+    return later > 0 && (later === cohorts.length || this.#running.plan.scenario.script.sources !== undefined)
+  }
+
+  /**
+   * A warning if the run has given up some work, and that has cut off visits or lengthened the window of the other parts.
+   * @param delaysOthers whether that window has lasted until now
+   */
+  cutOff({ requests, visits }: Required<Work>, delaysOthers: boolean): Remark[] {
+    const thinking =
+      visits.reduce((sum, visit) => sum + visit.open(), 0) - requests.reduce((sum, { open }) => sum + open, 0)
+    const biases = Object.keys(this.#running.model.metrics).filter((name) =>
+      this.has(name) ? thinking > 0 : delaysOthers,
+    )
+    return biases.length === 0 ? [] : [{ kind: 'censored', subject: cutOffLoad, text: '', biases }]
   }
 
   /** A warning if rates end at the horizon, and most requests later. */

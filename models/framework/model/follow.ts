@@ -9,8 +9,8 @@ import { faultsOn, mayLose } from './scenario.ts'
 /** Open work gets at least this many further horizons. A queue that is served in order drains in them up to a load of 5. */
 const furtherHorizons = 4
 /**
- * Timers may go on for ever, so work that makes no progress is given up after a number of events. That number is high for
- * requests and messages that no fault can have lost: they are probably slow, and the events those of another load.
+ * Timers may go on for ever, so work that makes no progress is given up after a number of events. That number is high where
+ * the work may still end: it is then probably slow, and the events those of another load.
  */
 const idleEvents = { lost: 1e5, slow: 2e6 }
 
@@ -70,17 +70,20 @@ export class Follower {
     const { requests = [], messages = [] } = work
     const start = sim.now
     const deadline = start * (1 + furtherHorizons)
-    const calmFrom = largest([0, ...faultsOn(plan.scenario).map(lastChange)])
     const safe = [...requests, ...messages].filter(({ account }) => !mayLose(plan.scenario, account.name))
+    const faults = faultsOn(plan.scenario)
+    const calmFrom = largest([0, ...faults.map(lastChange)])
+    const mayRecover = plan.scenario.endless.length > 0 && faults.every(({ to }) => to < Infinity)
+    const mayBeSlow = (): boolean => mayRecover || inCohorts(safe) > 0 || inAmounts(work.visits) > inCohorts(requests)
     const mostEvents =
       untilLastVisit && this.#account.arrived.size > 0 ? sim.executed * processFactor + idleEvents.slow : Infinity
-    const backlog = new Backlog(work)
+    const backlog = new Backlog(work, faults.length === 0)
     let progress = { time: start, events: sim.executed }
     const isDone = (): boolean => backlog.isEmpty || (untilLastVisit && inAmounts(work.visits) === 0)
     while (this.stop === 'horizon' && !isDone()) {
       if (sim.executed > mostEvents) return this.#giveUp()
       const idle = sim.now > Math.max(deadline, calmFrom) ? sim.executed - progress.events : 0
-      if (idle > idleEvents.lost && (idle > idleEvents.slow || inCohorts(safe) === 0)) return this.#giveUp()
+      if (idle > idleEvents.lost && (idle > idleEvents.slow || !mayBeSlow())) return this.#giveUp()
       this.#account.isEnding = stopsProbes || backlog.hasOnlyJobs
       const stop = sim.pending === 0 ? 'empty' : sim.runInstant(isLoaded ? deadline : Infinity)
       if (stop === 'horizon')
@@ -116,9 +119,12 @@ class Backlog {
   #leastSent = Infinity
   #leastJobs = Infinity
   readonly #work: Work
+  readonly #visitsEnd: boolean
 
-  constructor(work: Work) {
+  /** @param visitsEnd whether each visitor who thinks is sure to go on, as without faults */
+  constructor(work: Work, visitsEnd: boolean) {
     this.#work = work
+    this.#visitsEnd = visitsEnd
     this.update()
   }
 
@@ -148,7 +154,7 @@ class Backlog {
     if (hasEnded) this.#leastSent = sent
     const hasFewerJobs = open === 0 && this.#jobs < this.#leastJobs
     if (hasFewerJobs) this.#leastJobs = this.#jobs
-    const onlyThinks = sent === 0 && open > 0
+    const onlyThinks = this.#visitsEnd && sent === 0 && open > 0
     return hasEnded ? 'ended' : hasFewerJobs || onlyThinks ? 'other' : undefined
   }
 }

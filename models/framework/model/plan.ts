@@ -179,8 +179,10 @@ function scenarioWindow({ model, p, scenario, usual, measured, once, beginsInWar
   const later = once.filter(({ from, isWhole }) => !isWhole && from >= (length ?? 0))
   const recoveries = later.map(({ from, to }) => (to < Infinity ? to * (1 + margin) : from + cycles))
   const horizon = Math.max(shortest, rounded(largest([0, ...recoveries]), 1))
-  // A batch has no length, so its window ends with its work.
-  if (horizon === 0) return { warmUp: 0, horizon: Infinity }
+  // A batch has no length, and visitors go on after the last has arrived. Their window ends with their work.
+  const hasVisits = scenario.endless.length === 0 && scenario.stopping.some((source) => source.hasVisits)
+  const endsWithVisits = hasVisits && horizon === endOfLoad(scenario)
+  if (horizon === 0 || endsWithVisits) return { warmUp: 0, horizon: Infinity }
   const warmUp = beginsInWarmUp || startsSettled(model, scenario) ? 0 : usual.warmUp
   // After a load that stops, the run itself waits for the backlog.
   if (endOfLoad(scenario) !== undefined) return { warmUp, horizon }

@@ -60,18 +60,20 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
   const atEndOfArrivals = isBatch ? undefined : readIfPossible(running, follower.stop)
   const fits = atEndOfArrivals !== undefined && drained.keepsUp(atEndOfArrivals)
   const ofLateEnds = drained.lateEnds()
+  let atHorizon = goesOn && sim.now >= plan.horizon ? endOtherParts(running, work, drained, follower.stop) : undefined
   // The window lasts until the work has ended if that is a batch, or if visits send further requests.
   const own = drained.work()
-  const isExtended = (): boolean => isBatch || own.requests.some(({ latest }) => latest >= endOfArrivals)
+  const isExtended = (): boolean => isBatch || drained.hasRequestsFrom(endOfArrivals)
   const onEnd = (): void => (isExtended() ? averages.endWindow() : undefined)
   yield* follower.follow(own, { untilLastVisit: true, onEnd })
   for (const cohort of own.requests) cohort.admits = false
   if (isExtended() && !follower.isStuck) yield* follower.follow(own, { onEnd })
   const keepsUp = fits && !isExtended()
+  const ofCutOff = follower.isStuck && sim.pending > 0 ? drained.cutOff(own, goesOn && atHorizon === undefined) : []
 
-  // The window of the other parts.
+  // The window of the other parts, if it ends later.
   if (goesOn && plan.horizon < Infinity) yield* follower.runUntil(plan.horizon)
-  const atHorizon = goesOn ? read(running, follower.stop) : undefined
+  if (goesOn) atHorizon ??= endOtherParts(running, work, drained, follower.stop)
   const horizon = plan.horizon < Infinity ? plan.horizon : sim.now
 
   work.endWindow(drained.has)
@@ -84,9 +86,15 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
   averages.fix(keepsUp ? drained.countsOnlyWork(stopsProbes) : () => false)
   const atEnd = read(running, follower.stop)
   const reading = drained.withOtherParts(isExtended() ? atEnd : withOwnRates(model, atEnd, atEndOfArrivals), atHorizon)
-  const remarks = [...reading.remarks, ...(keepsUp || isExtended() ? [] : ofLateEnds)]
+  const remarks = [...reading.remarks, ...ofCutOff, ...(keepsUp || isExtended() ? [] : ofLateEnds)]
   const result = resultOf(running, { ...reading, remarks }, true, [], horizon)
   return withCohorts(running, cohortsBehind(model, work, atEnd), atEnd, result, follower.isStuck)
+}
+
+/** Ends the window of the parts that a load still reaches, and reads their metrics. */
+function endOtherParts(running: Running, work: OpenWork, drained: Drained, stop: StopReason): Reading {
+  for (const cohort of work.cohorts) cohort.admits &&= drained.has(cohort.account.name)
+  return read(running, stop)
 }
 
 /** A model may divide a rate or a utilisation by the clock itself, which has gone on. Its value in the window is then higher. */

@@ -34,6 +34,8 @@ export interface Source {
   readonly load: ArrivalPattern | ChangingPopulation | undefined
   /** Set if the source stops after a fixed amount of work. */
   readonly isFinite?: boolean
+  /** Set if an arrival is a visit, which makes further requests later. */
+  readonly hasVisits?: boolean
   /** In a system: the source, and the parts that its jobs reach. */
   readonly parts?: readonly string[]
 }

@@ -259,6 +259,7 @@ export function scriptOf(graph: FlowGraph, p: Values, sources: readonly SystemPa
     sources: starters.map((part) => ({
       load: loadOf(part.name),
       isFinite: part.kind.stops?.(ownValues(part, p)) === true,
+      hasVisits: (part.flow.session?.requests ?? 1) > 1,
       parts: reachedFrom(graph, part.name),
     })),
     probed: [...graph.values()].flatMap(({ name, kind, given }) =>
