@@ -1,6 +1,12 @@
 import { shown } from '../errors.ts'
 import type { Clock } from './clock.ts'
 
+/** @internal What is known of a level that counts jobs. Jobs in service have a count of starts, and may have servers. */
+interface JobLevel {
+  readonly started?: { readonly count: number }
+  readonly servers?: { readonly max: number }
+}
+
 /**
  * Time-weighted statistics of a piecewise-constant level, such as a queue length or the number of busy servers.
  * `reset()`, called at the end of the warm-up, restarts the average and the extremes but keeps the level: the customers
@@ -19,9 +25,8 @@ export class TimeWeighted {
   private earlier = 0
   /** @internal Whether `watch` was called, so that a change may schedule events. */
   isWatched = false
-  /** @internal Present if the level is a number of jobs. For jobs in service, it has their starts and their servers. */
-  jobs: { readonly started?: { readonly count: number }; readonly servers?: { readonly max: number } } | undefined =
-    undefined
+  /** @internal Present if the level is a number of jobs. */
+  jobs: JobLevel | undefined = undefined
   /** @internal Replaces the integral in averages at the end of a run that has gone on after its window. */
   fixedIntegral: number | undefined = undefined
 
