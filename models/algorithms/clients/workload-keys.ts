@@ -1,7 +1,5 @@
 /** The parameters and metrics of a `Workload`, and what it leaves of a model's closed forms and laws. */
 import { type Law, mostLevels } from '../../../engine/index.ts'
-import { isPattern } from '../../framework/parameters/arrivals/arrival-kinds.ts'
-import type { Script } from '../../framework/run-length/episodes.ts'
 import {
   type ArrivalPattern,
   count,
@@ -207,8 +205,8 @@ function withVisits(p: Partial<WorkloadSettings>, times: readonly SlowTime[]): S
 }
 
 /** The one source of a model's requests: its arrivals in an open loop, and otherwise its clients. */
-export const clientsOf = (p: object, isOpen: boolean): Script => ({
-  sources: [{ load: loadsIn(p).find(([, load]) => isPattern(load) === isOpen)?.[1], hasVisits: hasVisits(p) }],
+export const clientsOf = (p: object, isOpen: boolean): ReturnType<Required<Laws<object, never>>['script']> => ({
+  sources: [{ load: loadsIn(p).find(([, load]) => 'rates' in load === isOpen)?.[1], hasVisits: hasVisits(p) }],
 })
 
 type LawsOfLoad<P> = Pick<

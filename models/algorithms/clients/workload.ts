@@ -13,7 +13,7 @@ import {
   type Tally,
 } from '../../../engine/index.ts'
 import { RequestAccount } from '../../framework/metrics/account.ts'
-import { openWorkOf } from '../../framework/metrics/open-work.ts'
+import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import type { ArrivalPattern } from '../../framework/model/definition.ts'
 import type { ChangingPopulation } from '../../framework/parameters/arrivals/population.ts'
 import { valuesOfTrace } from '../../framework/parameters/data/traced.ts'
@@ -96,7 +96,7 @@ export class Workload<P extends WorkloadSettings, Demands> {
     this.account = account
     this.thinking = sim.stream('think')
     this.visits = hasVisits(p) ? new Map() : undefined
-    openWorkOf(sim)?.visits.push({ name: 'visits', open: () => this.visits?.size ?? 0 })
+    onRunEnd(sim, { visits: { name: 'visits', open: () => this.visits?.size ?? 0 } })
     this.isLooping = !loop.isOpen || this.visits !== undefined
     this.replaysArrivals = !this.isLooping && (varying<ArrivalPattern>(p, loop.rate)?.end ?? Infinity) < Infinity
     this.replay = Replay.of(p.class, this.replaysArrivals)

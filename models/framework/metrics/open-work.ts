@@ -1,6 +1,6 @@
 /**
  * The account of the work that is open in a run of a scenario. Whatever begins work enters it here: requests, calls,
- * lookups, downloads and messages through their `RequestAccount`, and visits and the jobs of servers as a number.
+ * lookups, downloads and messages through their `RequestAccount`, and visits and the jobs of servers as an `Amount` (`run-end.ts`).
  * `model/follow.ts` runs until the account is empty. Other kinds of run keep no such account, and pay nothing for it.
  */
 import { type Counter, Quantiles, type Simulation, Tally } from '../../../engine/index.ts'
@@ -86,10 +86,6 @@ export class OpenWork {
   readonly requests: Cohort[] = []
   /** Jobs that a part has accepted, and does after it has answered its caller. */
   readonly messages: Cohort[] = []
-  /** Visits, sessions and tasks, which will make further requests. */
-  readonly visits: Amount[] = []
-  /** The jobs at servers, also of callers who have given up. */
-  readonly jobs: Amount[] = []
   /** The numbers of the processes that arrivals have started, in a model that does not declare its visits. */
   readonly arrived = new Set<number>()
   /** Whether parts should send no more probes, since these could change no request of the window. */

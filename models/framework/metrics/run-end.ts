@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
+import type { Amount } from './open-work.ts'
 import type { Account, Remark } from './remarks.ts'
 
 /** @internal A number of requests that are open, or at a server. */
@@ -18,6 +19,10 @@ export interface RunEnd {
   closeAccount?(hasScript?: boolean): Account
   /** @internal The requests that are open at it. Their course shows whether the run has settled. */
   readonly backlog?: Backlog
+  /** @internal Its visits in progress. A scenario follows them to their end. */
+  readonly visits?: Amount
+  /** @internal Likewise, its jobs that no account of requests counts. */
+  readonly jobs?: Amount
   /** The part's warnings about a run that has come to its end. It may throw, and the run then fails. */
   remarks?(hasScript?: boolean): readonly Remark[]
   /**
@@ -48,6 +53,9 @@ export const hasAccounts = (sim: Simulation): boolean =>
   (ends.get(sim) ?? []).some((end) => end.closeAccount !== undefined)
 
 export const openRequestsIn = (sim: Simulation): Backlog[] => (ends.get(sim) ?? []).flatMap((end) => end.backlog ?? [])
+
+export const amountsIn = (sim: Simulation, kind: 'visits' | 'jobs'): Amount[] =>
+  (ends.get(sim) ?? []).flatMap((end) => end[kind] ?? [])
 
 export function auditParts(sim: Simulation): void {
   for (const end of ends.get(sim) ?? []) end.audit?.()

@@ -5,6 +5,7 @@
 import { type Counter, TimeWeighted } from '../../../engine/index.ts'
 import type { Amount, Cohort, OpenWork } from '../metrics/open-work.ts'
 import type { Remark } from '../metrics/remarks.ts'
+import { amountsIn } from '../metrics/run-end.ts'
 import { type ArrivalPattern, isPattern } from '../parameters/arrivals/arrival-kinds.ts'
 import type { Episode } from '../run-length/episodes.ts'
 import { cutOffLoad } from './cohort-responses.ts'
@@ -53,7 +54,7 @@ export class Drained {
   /** The open work of the drained parts. */
   work(): Required<Work> {
     const { model, sim } = this.#running
-    const { requests, messages, visits, jobs } = this.#work
+    const { requests, messages } = this.#work
     const isDrained = ({ account }: Cohort): boolean => this.has(account.name)
     // The parts of a system enter their jobs themselves. Any other model has them in its resources.
     const levels = model.system ? [] : sim.monitors.filter((monitor) => monitor instanceof TimeWeighted)
@@ -61,8 +62,8 @@ export class Drained {
     return {
       requests: requests.filter(isDrained),
       messages: messages.filter(isDrained),
-      visits: [...visits, this.#arrivedProcesses()].filter(({ name }) => this.has(name)),
-      jobs: [...jobs, ...inResources].filter(({ name }) => this.has(name)),
+      visits: [...amountsIn(sim, 'visits'), this.#arrivedProcesses()].filter(({ name }) => this.has(name)),
+      jobs: [...amountsIn(sim, 'jobs'), ...inResources].filter(({ name }) => this.has(name)),
     }
   }
 

@@ -18,7 +18,14 @@ const idleEvents = { lost: 1e5, slow: 2e6 }
 const processFactor = 100
 
 /** Some of the open work of a run. */
-export type Work = Partial<Pick<OpenWork, 'requests' | 'messages' | 'visits' | 'jobs'>>
+export interface Work {
+  readonly requests: readonly Cohort[]
+  readonly messages: readonly Cohort[]
+  /** Visits, sessions and tasks, which will make further requests. */
+  readonly visits?: readonly Amount[]
+  /** The jobs at servers, also of callers who have given up. */
+  readonly jobs?: readonly Amount[]
+}
 
 interface FollowOptions {
   /** Set if the load goes on, and may lengthen a queue: the work then gets no more than `furtherHorizons`. */
@@ -67,7 +74,7 @@ export class Follower {
     { isLoaded = false, stopsProbes = false, untilLastVisit = false, onEnd }: FollowOptions = {},
   ): Stretch<void> {
     const { sim, plan, isPaused } = this.#running
-    const { requests = [], messages = [] } = work
+    const { requests, messages } = work
     const start = sim.now
     const deadline = start * (1 + furtherHorizons)
     const safe = [...requests, ...messages].filter(({ account }) => !mayLose(plan.scenario, account.name))

@@ -44,7 +44,7 @@ import {
 import { withParallelRepeats } from '../model/flat-calls.ts'
 import { refuseMisspelt } from './parts/options.ts'
 import { Occupied } from './calls/service.ts'
-import { openWorkOf } from '../metrics/open-work.ts'
+import { onRunEnd } from '../metrics/run-end.ts'
 import type { PartInstance, PartKind } from './parts/part.ts'
 import { presetProblem } from './parts/presets.ts'
 import { isPulled } from './parts/pulled-queues.ts'
@@ -144,7 +144,7 @@ export function modelOfSystem(described: System, kinds: ReadonlyMap<string, Part
       if (ends(p)) stopWhenDone(sim, parts, made)
       for (const [partName, part] of made) {
         reportCpuBacklog(sim, partName, () => instancesOf(part))
-        openWorkOf(sim)?.jobs.push({ name: partName, open: () => jobsInside(instancesOf(part)) })
+        onRunEnd(sim, { jobs: { name: partName, open: () => jobsInside(instancesOf(part)) } })
       }
       // The copies of a part share their monitors. The first copy is kept now, since it may be gone by the end.
       const observers = parts.map(({ name: partName }) => instancesOf(made.get(partName)!)[0]!)

@@ -1,5 +1,5 @@
 import type { Counter, Quantiles, Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
-import { openWorkOf } from '../../framework/metrics/open-work.ts'
+import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import type { Responses } from '../../framework/model/declaration.ts'
 import { requestMetrics } from '../../framework/metrics/account.ts'
 import { ClientAccount } from '../../framework/systems/calls/client-account.ts'
@@ -103,7 +103,7 @@ export class AgentsSeen extends ClientAccount implements Responses<typeof metric
     this.cached = sim.counter(`${name}.cached tokens`)
     this.spent = sim.counter(`${name}.cost`)
     this.active = sim.timeWeighted(`${name}.tasks`)
-    openWorkOf(sim)?.visits.push({ name, open: () => this.active.level })
+    onRunEnd(sim, { visits: { name, open: () => this.active.level } })
     this.taskTimes = sim.tally(`${name}.task time`)
     this.p99TaskTime = sim.quantiles(`${name}.task time`)
     this.firstTokens = sim.tally(`${name}.first token`)

@@ -2,7 +2,7 @@ import type { Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
 import type { Responses } from '../../framework/model/declaration.ts'
 import { calledBy } from '../../framework/systems/calls/calls.ts'
 import { requestMetrics } from '../../framework/metrics/account.ts'
-import { openWorkOf } from '../../framework/metrics/open-work.ts'
+import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import { accountOf, ClientAccount } from '../../framework/systems/calls/client-account.ts'
 import { type PartOptions, readOptions } from '../../framework/systems/parts/options.ts'
 import { definePart, type Connections } from '../../framework/systems/parts/part.ts'
@@ -80,7 +80,7 @@ class SessionsSeen extends ClientAccount implements Responses<typeof metrics> {
     super(sim, name, classes)
     this.underWay = sim.timeWeighted(`${name}.sessions`)
     this.times = sim.tally(`${name}.session`)
-    openWorkOf(sim)?.visits.push({ name, open: () => this.underWay.level })
+    onRunEnd(sim, { visits: { name, open: () => this.underWay.level } })
   }
 
   enter(): void {

@@ -1,6 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { RequestAccount } from '../../framework/metrics/account.ts'
-import { openWorkOf } from '../../framework/metrics/open-work.ts'
 import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import type { Remark } from '../../framework/metrics/remarks.ts'
 import { Call, type Demands } from './call.ts'
@@ -80,7 +79,7 @@ export function openLedger(sim: Simulation, p: Settings, loop: Loop, network?: M
   const unused = new FreeList<Call>()
   let taken = 0
   let booked = 0
-  openWorkOf(sim)?.jobs.push({ name: 'calls', open: () => taken - booked })
+  onRunEnd(sim, { jobs: { name: 'calls', open: () => taken - booked } })
 
   /** The object for a new call, which must be `reset`. */
   function take(kind: Call['kind']): Call {
