@@ -76,7 +76,8 @@ describe.skipIf(process.platform !== 'linux')('a long run on a terminal', () => 
     let seen = ''
     child.stdout.on('data', (data: Buffer) => (seen += data.toString()))
     const ended = new Promise<number | null>((resolve) => child.on('close', resolve))
-    while (!/[1-9]\d? % · 0\/1 runs/.test(seen) && child.exitCode === null) await setTimeout(20)
+    // Below 2 %, a slow run may still move to a worker and begin again.
+    while (!/([3-9]|\d\d) % · 0\/1 runs/.test(seen) && child.exitCode === null) await setTimeout(20)
     const pressed = Date.now()
     child.stdin.write('\x03')
     expect(await ended).toBe(130)
