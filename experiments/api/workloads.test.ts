@@ -23,11 +23,11 @@ const responsesOf = async (study: object) => (await swept(study)).runs.map(({ re
 describe('a trace', () => {
   const iterative = { organisation: 'iterative', blocking: 0 }
 
-  async function replayed(lines: string[]) {
+  async function replayed(lines: string[], work = 'work') {
     using folder = scratchFolder('trace')
     const file = join(folder.path, 'log.csv')
     writeFileSync(file, `start (s),work (s)\n${lines.join('\n')}\n`)
-    const fix = { ...iterative, arrivalRate: `trace(${file} start)`, cpu: `trace(${file} work)` }
+    const fix = { ...iterative, arrivalRate: `trace(${file} start)`, cpu: `trace(${file} ${work})` }
     return await rowsOf({ model: 'servers/organisation', fix, run: once(20) })
   }
 
@@ -41,8 +41,10 @@ describe('a trace', () => {
 
   it('keeps its rows together if they are out of order, or a cell is empty', async () => {
     using _ = vi.spyOn(console, 'warn').mockImplementation(() => {})
-    const rows = await replayed(['0,0.1', '2,0.3', '1,', '3,0.2'])
-    expect(rows.map(({ latency }) => latency)).toEqual([0.1, 0.2, 0.3, 0.2].map((time) => expect.closeTo(time, 9)))
+    const lines = ['0,0.1', '2,0.3', '1,', '3,0.2']
+    await expect(replayed(lines)).rejects.toThrow('1 of 4 replayed requests have no value')
+    const rows = await replayed(lines, 'work or 0')
+    expect(rows.map(({ latency }) => latency)).toEqual([0.1, 0, 0.3, 0.2].map((time) => expect.closeTo(time, 9)))
   })
 })
 
