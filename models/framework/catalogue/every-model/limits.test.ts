@@ -17,7 +17,7 @@ const costNothing: Readonly<Record<string, readonly string[]>> = {
   'open-clients': ['prefixTokens'],
   'rate-limiter': ['delay', 'minLimit'],
   sessions: ['prefixTokens'],
-  'clusters/dispatch': ['cacheSize', 'tHigh'],
+  'clusters/dispatch': ['tHigh'],
   'clusters/map-reduce': ['replicas'],
   'clusters/slices': ['guarantees'],
   'clusters/work-stealing': ['stealFrom'],
@@ -39,7 +39,6 @@ const costNothing: Readonly<Record<string, readonly string[]>> = {
   'rpc/retries': ['breakerFailures'],
   'servers/state': ['missedRefreshes'],
   'transactions/orphans': ['step', 'misses'],
-  'webos/cooperative-cache': ['cacheSize'],
 }
 
 /** Counts that a check of their model keeps below another count, as a quorum is at most the number of replicas. */
