@@ -117,6 +117,7 @@ const delay: Relation = {
     const metrics = [subject.throughput, subject.success, subject.utilisation].filter((name) => name !== undefined)
     if (countsAllWork(setting) && setting.fault === undefined) return exactly(before, after, metrics)
     // Rates that cover only the window of a scenario lose what the delays of a visit or a lookup move beyond its end.
+    // A lookup in a ring of 8 nodes has at most 8 messages.
     const delays = subject.isPeerToPeer ? 8 : setting.requestsPerVisit
     const window = (before.horizon < Infinity ? before.horizon : before.end) - before.warmUp
     const moved = before.isScenario ? (delays * time) / window : 0
@@ -222,6 +223,7 @@ const account: Relation = {
     const hasLaterRequests = stops(setting) && seen.began.some((time) => time >= horizon)
     if (horizon < Infinity && seen.end >= horizon && !hasWrong && !(hasLaterRequests && mayHang))
       expect(subject.throughput, hasLaterRequests ? untilLastEnd : isWhole ? whole : cut)
+    if (horizon === Infinity && stops(setting) && !mayHang && !hasWrong) expect(subject.throughput, untilLastEnd)
     return differences(got, right, () => rounding.value)
   },
 }
