@@ -308,6 +308,18 @@ describe('work that never ends', () => {
     expectMeasured('others.success', 0.5)
   })
 
+  it('puts another load in doubt if a batch hangs, since their window then has no end', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: 'trace(batch.csv time)', calls: 'web' },
+      web: { part: 'station', work: 1 },
+      others: { part: 'open-clients', rate: 5, calls: 'db' },
+      db: { part: 'station', work: 0.01 },
+    }
+    const { row } = await measure({ system, faults: [{ kind: 'pause', part: 'web', at: 5.5 }], run: few })
+    expect(row('clients.success').estimate).toBe(5 / 20)
+    expect(stateOf(row('others.success'))).toBe('rough')
+  })
+
   it('is not a message that has a limited number of deliveries', async () => {
     const system = {
       clients: { part: 'open-clients', rate: 1, class: 'small 90%, large 10%', calls: 'queue' },

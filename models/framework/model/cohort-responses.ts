@@ -20,6 +20,9 @@ import { mayLose } from './scenario.ts'
 /** The responses of each cohort, and how many of its requests had failed when they were read. */
 type CohortResponses = Map<Cohort, { readonly names: Set<string>; readonly failed: number }>
 
+/** The relative rounding error of a mean that a model has summed itself. */
+const rounding = 1e-9
+
 const levelOf = (name: string): string => name.slice(declaredName(name).length)
 const prefixOf = (name: string): string => name.slice(0, declaredName(name).lastIndexOf('.') + 1)
 
@@ -56,7 +59,7 @@ export function cohortsBehind(
     if (cohort === undefined) continue
     const { count, mean } = cohort.account.latency
     const isEmpty = responses[name] === null && (success ?? failure) !== undefined
-    const isMean = count === 0 ? isEmpty : Math.abs((responses[name] ?? NaN) - mean) <= 1e-9 * mean
+    const isMean = count === 0 ? isEmpty : Math.abs((responses[name] ?? NaN) - mean) <= rounding * mean
     if (quantile === undefined && !isMean) continue
     add(cohort, name)
     const share = (success ?? `${prefixOf(name)}success`) + levelOf(name)
@@ -80,53 +83,51 @@ export function withCohorts(
   isStuck: boolean,
 ): Measured {
   const { model } = running
-  const metricOf = (name: string) => model.metrics[declaredName(name)]!
   const responses = { ...result.responses }
   const sketches = { ...result.sketches }
   const exempts: string[] = []
-  const ofCohorts: Remark[] = []
+  const cohortRemarks: Remark[] = []
+  const classes = new Set([...cohorts.keys()].flatMap(({ account }) => account.classes))
   for (const [cohort, { names, failed: failedBefore }] of cohorts) {
     const { account, latency, latencies, open } = cohort
     const fate = open > 0 ? fateOf(running, cohort, isStuck) : 'ended'
     const failed = cohort.failed + (fate === 'slow' ? 0 : open)
-    for (const name of names) {
-      const { unit, quantile } = metricOf(name)
+    const metrics = [...names].map((name) => ({ ...model.metrics[declaredName(name)]!, name }))
+    for (const { name, unit, quantile } of metrics) {
       const counted = countsFailures(model, given, declaredName(name)) ? failed : 0
       const mean = unit === 's' ? latency.mean : latency.count / (latency.count + failed)
       const value = quantile === undefined ? mean : quantileOfAll(latencies, counted, quantile)
       responses[name] = Number.isNaN(value) ? null : value
       if (name in sketches) sketches[name] = sketchText(latencies, counted)
     }
-    // A share of failures that the model counts itself lacks the requests that had not ended when it was read.
-    const failures = [...names].flatMap((name) => metricOf(name).failure ?? [])
-    const showsFailures = [...names].some((name) => metricOf(name).unit !== 's')
-    const isKnown = fate === 'ended' || (fate === 'lost' && showsFailures)
+    const failureRates = metrics.flatMap(({ failure }) => failure ?? [])
+    const hasSuccessRate = metrics.some(({ unit }) => unit !== 's')
     const subject = account.name
-    const text = `Some of "${subject}" began in the window, and are still open at t=${toDigits(running.sim.now, 4)} s: ${open}.`
-    const isClass = [...cohorts.keys()].some((other) => other.account.classes.includes(account))
-    if (isKnown) for (const name of names) exempts.push(name)
-    else ofCohorts.push({ kind: 'censored', subject, text: `${text} ${advice[fate]}`, biases: [...names, ...failures] })
-    if (fate === 'lost' && isKnown && !isClass)
-      ofCohorts.push({ kind: 'hanging', subject, text: `${text} They hang, and count as failed.` })
-    const late = failed - failedBefore
-    const lateText = `Some of "${subject}" fail only after the window: ${late} of ${failed}. ${failures[0]} leaves them out.`
-    if (isKnown && failures.length > 0 && late > censoredFraction * failed)
-      ofCohorts.push({ kind: 'censored', subject, text: lateText, biases: failures })
+    const stillOpen = `Some of "${subject}" began in the window, and are still open at t=${toDigits(running.sim.now, 4)} s: ${open}.`
+    if (fate !== 'ended' && !(fate === 'lost' && hasSuccessRate)) {
+      const biases = [...names, ...failureRates]
+      cohortRemarks.push({ kind: 'censored', subject, text: `${stillOpen} ${advice[fate]}`, biases })
+      continue
+    }
+    for (const name of names) exempts.push(name)
+    if (fate === 'lost' && !classes.has(account))
+      cohortRemarks.push({ kind: 'hanging', subject, text: `${stillOpen} They hang, and count as failed.` })
+    // A failure rate that the model counts itself lacks the requests that had not ended when it was read.
+    const lateFailures = failed - failedBefore
+    if (failureRates.length > 0 && lateFailures > censoredFraction * failed) {
+      const text = `Some of "${subject}" fail only after the window: ${lateFailures} of ${failed}. ${failureRates[0]} leaves them out.`
+      cohortRemarks.push({ kind: 'censored', subject, text, biases: failureRates })
+    }
   }
   const followed = [...cohorts.keys()].map(({ account }) => account.name)
-  const ofWindow = result.remarks
+  const windowRemarks = result.remarks
     .filter(({ kind, subject }) => kind !== 'hanging' || !followed.includes(subject))
     .map((remark) => (remark.kind === 'censored' ? atEndOfWindow(remark, exempts.length > 0) : remark))
-  const remarks = [...ofWindow, ...ofCohorts, ...censoredTallies(given, ofWindow)].map((remark) =>
-    ['censored', 'short'].includes(remark.kind) && exempts.length > 0 && remark.subject !== cutOffLoad
-      ? { ...remark, exempts }
-      : remark,
+  const remarks = [...windowRemarks, ...cohortRemarks, ...censoredTallies(given, windowRemarks)].map((remark) =>
+    ['censored', 'short'].includes(remark.kind) && exempts.length > 0 ? { ...remark, exempts } : remark,
   )
   return { ...result, responses, sketches, remarks }
 }
-
-/** The subject of a warning about work that was given up. It concerns the cohorts too. */
-export const cutOffLoad = 'the load that stops'
 
 const advice = {
   slow: 'The latencies leave them out. Use a longer horizon.',
@@ -143,7 +144,9 @@ function fateOf(
   if (sim.pending === 0) return 'lost'
   if (!isStuck) return 'slow'
   if (mayLose(plan.scenario, account.name) || messageLoss(p) > 0) return 'lost'
-  if (!(sim.now - Math.min(plan.horizon, sim.now / 2) > hanging.age * latency.max)) return 'slow'
+  // The time since the window ended, s. Without a horizon, that is at least half of the run.
+  const waited = sim.now - Math.min(plan.horizon, sim.now / 2)
+  if (latency.count === 0 || waited <= hanging.age * latency.max) return 'slow'
   return mayHang && isOvertaken ? 'lost' : 'stuck'
 }
 

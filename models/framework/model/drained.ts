@@ -1,6 +1,6 @@
 /**
  * The parts of a scenario that are *drained*: all the load that reaches them has stopped by the horizon. Their later
- * work belongs to the window, so their metrics are read at the end of the run. A model that is no system is one part.
+ * work belongs to the window, so their metrics are read at the end of the run. A model without parts counts as one part.
  */
 import { type Counter, TimeWeighted } from '../../../engine/index.ts'
 import type { Amount, Cohort, OpenWork } from '../metrics/open-work.ts'
@@ -8,7 +8,6 @@ import type { Remark } from '../metrics/remarks.ts'
 import { amountsIn } from '../metrics/run-end.ts'
 import { type ArrivalPattern, isPattern } from '../parameters/arrivals/arrival-kinds.ts'
 import type { Episode } from '../run-length/episodes.ts'
-import { cutOffLoad } from './cohort-responses.ts'
 import type { Work } from './follow.ts'
 import type { Reading, Running } from './measure.ts'
 import { faultsOn, meanLoadOf } from './scenario.ts'
@@ -101,8 +100,8 @@ export class Drained {
     const capacity = this.faults.reduce((left, fault) => left - lostShare(fault), 1)
     const load = meanLoadOf(model, p, this.#reached)
     if (load > 0) return load <= capacity
-    const isQueue = ({ kind, subject, biases, text }: Remark): boolean =>
-      kind === 'censored' && !biases && text !== '' && (this.#reached?.includes(partOf(subject)) ?? true)
+    const isQueue = ({ kind, subject, biases }: Remark): boolean =>
+      kind === 'censored' && !biases && (this.#reached?.includes(partOf(subject)) ?? true)
     return capacity === 1 && !atEnd.remarks.some(isQueue)
   }
 
@@ -123,11 +122,15 @@ export class Drained {
     const biases = Object.keys(this.#running.model.metrics).filter((name) =>
       this.has(name) ? thinking > 0 : delaysOthers,
     )
-    return biases.length === 0 ? [] : [{ kind: 'censored', subject: cutOffLoad, text: '', biases }]
+    const text =
+      'Some requests or visits did not end, and the run stopped waiting for them. The estimates that depend on when it stopped are biased. Give the requests a time-out, or let the fault end.'
+    return biases.length === 0 ? [] : [{ kind: 'censored', subject: 'open work', text, biases }]
   }
 
   /** A warning if rates end at the horizon, and most requests later. */
   lateEnds(): Remark[] {
+    // Work from the warm-up stands in for those requests.
+    if (this.#running.plan.warmUp > 0) return []
     if (!this.work().requests.some(({ open, latency, failed }) => open > latency.count + failed)) return []
     const text =
       'Most requests end after the last arrival, and rates cover only the time until then. To measure until the last request has ended, set the horizon to Infinity.'

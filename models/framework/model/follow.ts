@@ -84,22 +84,25 @@ export class Follower {
     const mayBeSlow = (): boolean => mayRecover || inCohorts(safe) > 0 || inAmounts(work.visits) > inCohorts(requests)
     const mostEvents =
       untilLastVisit && this.#account.arrived.size > 0 ? sim.executed * processFactor + idleEvents.slow : Infinity
-    const backlog = new Backlog(work, faults.length === 0)
+    const remaining = new RemainingWork(work, faults.length === 0)
     let progress = { time: start, events: sim.executed }
-    const isDone = (): boolean => backlog.isEmpty || (untilLastVisit && inAmounts(work.visits) === 0)
+    const isDone = (): boolean => remaining.isEmpty || (untilLastVisit && inAmounts(work.visits) === 0)
     while (this.stop === 'horizon' && !isDone()) {
       if (sim.executed > mostEvents) return this.#giveUp()
       const idle = sim.now > Math.max(deadline, calmFrom) ? sim.executed - progress.events : 0
       if (idle > idleEvents.lost && (idle > idleEvents.slow || !mayBeSlow())) return this.#giveUp()
-      this.#account.isEnding = stopsProbes || backlog.hasOnlyJobs
+      this.#account.isEnding = stopsProbes || remaining.hasOnlyJobs
       const stop = sim.pending === 0 ? 'empty' : sim.runInstant(isLoaded ? deadline : Infinity)
-      if (stop === 'horizon')
-        return deadline >= calmFrom && 2 * progress.time <= start + deadline ? this.#giveUp() : undefined
+      if (stop === 'horizon') {
+        const hasLateProgress = progress.time > (start + deadline) / 2
+        if (deadline >= calmFrom && !hasLateProgress) this.#giveUp()
+        return
+      }
       if (stop !== undefined && isPaused(stop)) yield
       else if (stop !== undefined) this.stop = stop
       // An observer may have paused the run within an instant.
       if (this.stop === 'horizon' && sim.scheduler.events.peekTime() === sim.now) continue
-      const change = backlog.update()
+      const change = remaining.update()
       if (change !== undefined) progress = { time: sim.now, events: sim.executed }
       if (change === 'ended') onEnd?.()
     }
@@ -116,7 +119,7 @@ const inCohorts = (cohorts?: readonly Cohort[]): number => sum(cohorts, ({ open 
 const inAmounts = (amounts?: readonly Amount[]): number => sum(amounts, (amount) => amount.open())
 
 /** What is left of some work, and whether it gets less. */
-class Backlog {
+class RemainingWork {
   /** The open requests and messages, and the same with the visits. */
   #sent = 0
   #open = 0

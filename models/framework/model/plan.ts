@@ -105,7 +105,7 @@ const endsWithLoad = ({ kind, horizon, scenario }: Plan): boolean =>
 
 /** A longer window of a design point, with whole grains in its measured time. */
 export function inWholeGrains<W extends Window>(model: Model, values: ParameterValues, window: W): W {
-  const grain = grainOf(scenarioOf(model, resolvedPoint(model, values)))
+  const { grain } = planOfRun(model, resolvedPoint(model, values), window)
   const { warmUp, horizon } = window
   return grain === 0 ? window : { ...window, horizon: warmUp + inGrains(horizon - warmUp, grain) }
 }

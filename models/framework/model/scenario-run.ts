@@ -53,23 +53,24 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
   const goesOn = plan.scenario.endless.length > 0
 
   // The window of the drained parts. Beside another load, the horizon may be later for the sake of that load.
-  const isBatch = plan.horizon === Infinity || (goesOn && end === 0)
-  yield* follower.runUntil(isBatch || (goesOn && end > plan.warmUp) ? end : plan.horizon)
+  const endsWithWork = plan.horizon === Infinity || (goesOn && end === 0)
+  yield* follower.runUntil(endsWithWork || (goesOn && end > plan.warmUp) ? end : plan.horizon)
   averages.endWindow()
   const endOfArrivals = sim.now
-  const atEndOfArrivals = isBatch ? undefined : readIfPossible(running, follower.stop)
+  const atEndOfArrivals = endsWithWork ? undefined : readIfPossible(running, follower.stop)
   const fits = atEndOfArrivals !== undefined && drained.keepsUp(atEndOfArrivals)
-  const ofLateEnds = drained.lateEnds()
+  const lateEndRemarks = drained.lateEnds()
   let atHorizon = goesOn && sim.now >= plan.horizon ? endOtherParts(running, work, drained, follower.stop) : undefined
-  // The window lasts until the work has ended if that is a batch, or if visits send further requests.
-  const own = drained.work()
-  const isExtended = (): boolean => isBatch || drained.hasRequestsFrom(endOfArrivals)
+  // The window lasts until the work has ended if the plan says so, or if visits send further requests.
+  const drainedWork = drained.work()
+  const isExtended = (): boolean => endsWithWork || drained.hasRequestsFrom(endOfArrivals)
   const onEnd = (): void => (isExtended() ? averages.endWindow() : undefined)
-  yield* follower.follow(own, { untilLastVisit: true, onEnd })
-  for (const cohort of own.requests) cohort.admits = false
-  if (isExtended() && !follower.isStuck) yield* follower.follow(own, { onEnd })
+  yield* follower.follow(drainedWork, { untilLastVisit: true, onEnd })
+  for (const cohort of drainedWork.requests) cohort.admits = false
+  if (isExtended() && !follower.isStuck) yield* follower.follow(drainedWork, { onEnd })
   const keepsUp = fits && !isExtended()
-  const ofCutOff = follower.isStuck && sim.pending > 0 ? drained.cutOff(own, goesOn && atHorizon === undefined) : []
+  const cutOffRemarks =
+    follower.isStuck && sim.pending > 0 ? drained.cutOff(drainedWork, goesOn && atHorizon === undefined) : []
 
   // The window of the other parts, if it ends later.
   if (goesOn && plan.horizon < Infinity) yield* follower.runUntil(plan.horizon)
@@ -78,7 +79,7 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
 
   work.endWindow(drained.has)
   const stopsProbes = keepsUp && !goesOn && drained.faults.length === 0
-  if (!follower.isStuck) yield* follower.follow(own, { stopsProbes })
+  if (!follower.isStuck) yield* follower.follow(drainedWork, { stopsProbes })
   const isLoaded = ({ account }: Cohort): boolean => !drained.has(account.name)
   yield* follower.follow({ requests: work.requests.filter(isLoaded), messages: work.messages.filter(isLoaded) })
   audit(sim)
@@ -86,9 +87,10 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
   averages.fix(keepsUp ? drained.countsOnlyWork(stopsProbes) : () => false)
   const atEnd = read(running, follower.stop)
   const reading = drained.withOtherParts(isExtended() ? atEnd : withOwnRates(model, atEnd, atEndOfArrivals), atHorizon)
-  const remarks = [...reading.remarks, ...ofCutOff, ...(keepsUp || isExtended() ? [] : ofLateEnds)]
+  const remarks = [...reading.remarks, ...(keepsUp || isExtended() ? [] : lateEndRemarks)]
   const result = resultOf(running, { ...reading, remarks }, true, [], horizon)
-  return withCohorts(running, cohortsBehind(model, work, atEnd), atEnd, result, follower.isStuck)
+  const measured = withCohorts(running, cohortsBehind(model, work, atEnd), atEnd, result, follower.isStuck)
+  return { ...measured, remarks: [...measured.remarks, ...cutOffRemarks] }
 }
 
 /** Ends the window of the parts that a load still reaches, and reads their metrics. */
@@ -111,7 +113,7 @@ function withOwnRates({ metrics }: Model, atEnd: Reading, inWindow: Reading | un
 
 /** Undefined for a model that gives its metrics only at the end of a run. */
 function readIfPossible(running: Running, stop: StopReason): Reading | undefined {
-  const reading = caught(Error, () => read(running, stop))
+  const reading = caught(Error, () => readResponses(running, stop, true))
   return reading instanceof Error ? undefined : reading
 }
 
@@ -124,6 +126,6 @@ function read(running: Running, stop: StopReason): Reading {
       ({ level, jobs }) =>
         stop === 'horizon' && level > Math.max(1, censoredFraction * (jobs?.started?.count ?? Infinity)),
     )
-  const ofServing = serving.map(({ name }): Remark => ({ kind: 'censored', subject: name, text: '' }))
-  return { ...reading, remarks: [...reading.remarks, ...ofServing] }
+  const servingRemarks = serving.map(({ name }): Remark => ({ kind: 'censored', subject: name, text: '' }))
+  return { ...reading, remarks: [...reading.remarks, ...servingRemarks] }
 }
