@@ -308,16 +308,32 @@ describe('work that never ends', () => {
     expectMeasured('others.success', 0.5)
   })
 
-  it('puts another load in doubt if a batch hangs, since their window then has no end', async () => {
+  it('leaves the window of another load alone while visitors outlast the horizon', async () => {
+    const system = {
+      users: { part: 'sessions', rate: log, requests: 2, think: 100, calls: 'web' },
+      web: { part: 'station', servers: 10, work: 0.01 },
+      others: { part: 'open-clients', rate: 50, calls: 'db' },
+      db: { part: 'station', servers: 10, work: 0 },
+    }
+    const faults = [{ kind: 'crash', part: 'db', at: 2, for: 5 }]
+    const { expectMeasured } = await measure({ system, faults, run: { horizon: 20 } })
+    expectMeasured('others.success', 15 / 20)
+  })
+
+  it.each([
+    ['measured', few],
+    ['rough', { ...few, horizon: 'Infinity' }],
+  ])('leaves another load %s if a batch hangs in the run %j', async (state, run) => {
     const system = {
       clients: { part: 'open-clients', rate: 'trace(batch.csv time)', calls: 'web' },
       web: { part: 'station', work: 1 },
       others: { part: 'open-clients', rate: 5, calls: 'db' },
       db: { part: 'station', work: 0.01 },
     }
-    const { row } = await measure({ system, faults: [{ kind: 'pause', part: 'web', at: 5.5 }], run: few })
+    const { row } = await measure({ system, faults: [{ kind: 'pause', part: 'web', at: 5.5 }], run })
     expect(row('clients.success').estimate).toBe(5 / 20)
-    expect(stateOf(row('others.success'))).toBe('rough')
+    expect(stateOf(row('clients.success'))).toBe('measured')
+    expect(stateOf(row('others.success'))).toBe(state)
   })
 
   it('is not a message that has a limited number of deliveries', async () => {

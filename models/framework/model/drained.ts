@@ -119,12 +119,14 @@ export class Drained {
   cutOff({ requests, visits }: Required<Work>, delaysOthers: boolean): Remark[] {
     const thinking =
       visits.reduce((sum, visit) => sum + visit.open(), 0) - requests.reduce((sum, { open }) => sum + open, 0)
-    const biases = Object.keys(this.#running.model.metrics).filter((name) =>
-      this.has(name) ? thinking > 0 : delaysOthers,
-    )
+    const isBiased = (name: string): boolean => (this.has(name) ? thinking > 0 : delaysOthers)
+    const names = Object.keys(this.#running.model.metrics)
+    const biases = names.filter(isBiased)
+    if (biases.length === 0) return []
+    const exempts = names.filter((name) => !isBiased(name))
     const text =
-      'Some requests or visits did not end, and the run stopped waiting for them. The estimates that depend on when it stopped are biased. Give the requests a time-out, or let the fault end.'
-    return biases.length === 0 ? [] : [{ kind: 'censored', subject: 'open work', text, biases }]
+      'Some requests or visits did not end, and the run stopped waiting for them. The estimates that depend on when it stopped are biased. Let every visit end, and give a time-out to requests that can be lost.'
+    return [{ kind: 'censored', subject: 'open work', text, biases, exempts, atEndOfWindow: true }]
   }
 
   /** A warning if rates end at the horizon, and most requests later. */

@@ -38,10 +38,17 @@ interface FollowOptions {
   readonly onEnd?: () => void
 }
 
+/** Something to do when the clock reaches a time. */
+interface Stopover {
+  readonly time: number
+  readonly act: () => void
+}
+
 export class Follower {
   /** `horizon` while the run can go on. */
   stop: StopReason = 'horizon'
   #hasGivenUp = false
+  #stopover: Stopover | undefined
   readonly #running: Running
   readonly #account: OpenWork
 
@@ -55,8 +62,24 @@ export class Follower {
     return this.#hasGivenUp || this.#running.sim.pending === 0
   }
 
-  /** Runs up to a time, or through the first instant. A stall is no error if an account reports what it leaves open. */
+  /** Makes the run stop over at a time, whichever work it is following then. */
+  stopOver(stopover: Stopover): void {
+    this.#stopover = stopover
+  }
+
+  /** Runs up to a time, or through the first instant. */
   *runUntil(end: number): Stretch<void> {
+    const stopover = this.#stopover
+    if (stopover !== undefined && stopover.time <= end) {
+      this.#stopover = undefined
+      yield* this.#runUntil(stopover.time)
+      stopover.act()
+    }
+    yield* this.#runUntil(end)
+  }
+
+  /** A stall is no error if an account reports what it leaves open. */
+  *#runUntil(end: number): Stretch<void> {
     const until = Math.max(end, Number.MIN_VALUE)
     if (this.stop !== 'horizon' || until <= this.#running.sim.now) return
     try {
@@ -91,6 +114,10 @@ export class Follower {
       if (sim.executed > mostEvents) return this.#giveUp()
       const idle = sim.now > Math.max(deadline, calmFrom) ? sim.executed - progress.events : 0
       if (idle > idleEvents.lost && (idle > idleEvents.slow || !mayBeSlow())) return this.#giveUp()
+      if (this.#stopover !== undefined && this.#stopover.time <= sim.scheduler.events.peekTime()) {
+        yield* this.runUntil(this.#stopover.time)
+        continue
+      }
       this.#account.isEnding = stopsProbes || remaining.hasOnlyJobs
       const stop = sim.pending === 0 ? 'empty' : sim.runInstant(isLoaded ? deadline : Infinity)
       if (stop === 'horizon') {

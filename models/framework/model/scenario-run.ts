@@ -52,6 +52,14 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
   const follower = new Follower(running, work)
   const goesOn = plan.scenario.endless.length > 0
 
+  // The window of the other parts ends at the horizon. Without a horizon, it ends with the work of the drained parts.
+  let atHorizon: Reading | undefined
+  const endOthers = (): void => {
+    atHorizon = endOtherParts(running, work, drained, follower.stop)
+  }
+  const othersWait = goesOn && plan.horizon === Infinity
+  if (goesOn && !othersWait) follower.stopOver({ time: plan.horizon, act: endOthers })
+
   // The window of the drained parts. Beside another load, the horizon may be later for the sake of that load.
   const endsWithWork = plan.horizon === Infinity || (goesOn && end === 0)
   yield* follower.runUntil(endsWithWork || (goesOn && end > plan.warmUp) ? end : plan.horizon)
@@ -60,7 +68,6 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
   const atEndOfArrivals = endsWithWork ? undefined : readIfPossible(running, follower.stop)
   const fits = atEndOfArrivals !== undefined && drained.keepsUp(atEndOfArrivals)
   const lateEndRemarks = drained.lateEnds()
-  let atHorizon = goesOn && sim.now >= plan.horizon ? endOtherParts(running, work, drained, follower.stop) : undefined
   // The window lasts until the work has ended if the plan says so, or if visits send further requests.
   const drainedWork = drained.work()
   const isExtended = (): boolean => endsWithWork || drained.hasRequestsFrom(endOfArrivals)
@@ -69,12 +76,10 @@ function* runAndDrain(running: Running, work: OpenWork, end: number): Stretch<Me
   for (const cohort of drainedWork.requests) cohort.admits = false
   if (isExtended() && !follower.isStuck) yield* follower.follow(drainedWork, { onEnd })
   const keepsUp = fits && !isExtended()
-  const cutOffRemarks =
-    follower.isStuck && sim.pending > 0 ? drained.cutOff(drainedWork, goesOn && atHorizon === undefined) : []
+  const cutOffRemarks = follower.isStuck && sim.pending > 0 ? drained.cutOff(drainedWork, othersWait) : []
 
-  // The window of the other parts, if it ends later.
-  if (goesOn && plan.horizon < Infinity) yield* follower.runUntil(plan.horizon)
-  if (goesOn) atHorizon ??= endOtherParts(running, work, drained, follower.stop)
+  if (othersWait) endOthers()
+  else if (goesOn) yield* follower.runUntil(plan.horizon)
   const horizon = plan.horizon < Infinity ? plan.horizon : sim.now
 
   work.endWindow(drained.has)
