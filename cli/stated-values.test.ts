@@ -79,6 +79,17 @@ describe('a stated value selects the mode that its model declares', () => {
     expect(crashed!.estimate / calm!.estimate).toBeCloseTo(0.9, 1)
   })
 
+  it.each([{}, { like: 'grpc', deadline: 1 }])(
+    'for the faults of RPC, whose calls take as long as without a network: %j',
+    async (fix) => {
+      const study = { model: 'rpc/retries', fix, run: { warmUp: 0, horizon: 100, replications: 5 } }
+      const faults = [{ kind: 'delay', by: '1us', at: 30, for: 10 }] as const
+      const [plain, implied] = [await sweep(study), await sweep({ ...study, faults })]
+      for (const metric of ['meanLatency', 'transmissions'])
+        expect(implied.estimate(metric).estimate / plain.estimate(metric).estimate).toBeCloseTo(1, 1)
+    },
+  )
+
   it('in a search and in a program', async () => {
     const setting = await singleRun('threads/thread-pool', { parameters: {} })
     expect(setting.at({ arrivalRate: 50 }).values).toMatchObject({ load: 'open' })

@@ -1,6 +1,7 @@
 /** Finds the stated values of a model that have no effect, and the modes that stated values imply. */
+import type { NetworkKey } from '../network/keys.ts'
 import { classTable } from '../parameters/by-class.ts'
-import { withDefaults } from '../parameters/defaults.ts'
+import { defaultOf, withDefaults } from '../parameters/defaults.ts'
 import { type Idle, idleParameters, type Stated, surplusEntries } from '../parameters/dependencies.ts'
 import type { ParameterValues, PlainValue } from '../parameters/parameter.ts'
 import { caught, ValueProblem } from '../values/value-problem.ts'
@@ -73,7 +74,14 @@ export function impliedValues(
     const wasIdle = (idle: Idle): boolean => idle.name !== name && before.some((one) => one.name === idle.name)
     if (idleWith(tried).every(wasIdle)) implied = tried
   }
-  return Object.fromEntries(Object.entries(implied).filter(([name]) => !(name in rows[0]!)))
+  const isGiven = (name: string): boolean => name in rows[0]! || rows.some((row) => isPreset(model, name, row))
+  return Object.fromEntries(Object.entries(implied).filter(([name]) => !isGiven(name)))
+}
+
+/** Whether a preset gives the model's own equivalent of a key of its network. */
+function isPreset({ parameters, network }: Model, name: string, row: ParameterValues): boolean {
+  const own = network?.equivalent?.[name.replace('network.', '') as NetworkKey]
+  return own !== undefined && defaultOf(parameters, own, row) !== parameters[own]!.default
 }
 
 const selectsNothing = (value: PlainValue | undefined): boolean =>

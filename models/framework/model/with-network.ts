@@ -62,6 +62,7 @@ export function withNetwork(model: Model): Model {
   const ofConnections = ['network.slowStartAfterIdle', ...(use.ofSystem ? [] : ['network.brokenAfter'])].filter(
     (name) => name in gained && 'network.transport' in gained,
   )
+  const implied = impliedByFaults(use, parameters)
   const trials = Object.keys(operations ?? {}).map((name) => [`${name}.success`, `${name}.ended`])
   return {
     ...model,
@@ -76,9 +77,9 @@ export function withNetwork(model: Model): Model {
         'network.level' in gained && { 'network.queue': { 'network.level': ['auto', 'packets'] } }),
       ...Object.fromEntries(ofConnections.map((name) => [name, { 'network.transport': 'tcp' }])),
     },
-    ...(hasNoDelays(use) && {
+    ...(implied !== undefined && {
       idle: (...all) => [...faultsWithoutNetwork(...all), ...(model.idle?.(...all) ?? [])],
-      implies: { ...model.implies, 'network.faults': { 'network.latency': 'deterministic(0)' } },
+      implies: { ...model.implies, 'network.faults': implied },
     }),
     ...(theory && { theory: Object.fromEntries(formulas) }),
     ...(operations && { signs: { ...operationSigns(operations), ...model.signs } }),
@@ -142,11 +143,18 @@ export function withNetwork(model: Model): Model {
   }
 }
 
-/** Whether a model without a network is the same as on one without latency. */
-const hasNoDelays = ({ optional, replaces, ofSystem }: NetworkUse): boolean =>
-  optional === true && replaces === undefined && ofSystem === undefined
+/** The keys of the network that is like a model's form without a network; undefined if no network is. */
+function impliedByFaults(use: NetworkUse, parameters: Parameters): ParameterValues | undefined {
+  const hasNoDelays = use.optional === true && use.replaces === undefined && use.ofSystem === undefined
+  if (hasNoDelays) return { 'network.latency': 'deterministic(0)' }
+  const values = Object.entries(use.equivalent ?? {}).map(([key, own]) => [
+    `network.${key}`,
+    parameters[`network.${key}`]!.parse(parameters[own]!.default),
+  ])
+  return use.equivalent && Object.fromEntries(values)
+}
 
-/** Faults strike hosts, which only a network has. One without latency changes nothing else. */
+/** Faults strike hosts, which only a network has. */
 function faultsWithoutNetwork(values: ParameterValues, isStated?: Stated): Idle[] {
   const name = 'network.faults'
   const isDefault = values[name] === 'none'

@@ -81,6 +81,7 @@ export default defineModel({
       replyLoss: 'loss',
       ackLoss: 'loss',
     },
+    equivalent: { latency: 'latency', upload: 'bandwidth', loss: 'requestLoss' },
     pauses: true,
   },
   dependsOn,
