@@ -5,11 +5,12 @@ import type { Values } from './changes.ts'
 /** By parameter, the default that is now `auto`. */
 const beforeAuto: Values = { 'network.queue': 100, transferUnit: 'piece', bandwidth: 'uplink-share' }
 
-/** By model, the default of `backoffCap` up to release 2.0, s. It is now `unlimited`. */
-const formerBackoffCap: Values = { 'rpc/retries': 1, 'rpc/optimistic-update': 2 }
-
-const hasFormerBackoffCap = ({ model }: StudyDescription, point: Values, fixed: Values): boolean =>
-  point['backoffCap'] === 'unlimited' && fixed['backoffCap'] === formerBackoffCap[model]
+/** By model, the defaults up to release 2.0 that have changed since. Times are in seconds. */
+const ofRelease2: Readonly<Record<string, Values>> = {
+  'rpc/retries': { backoffCap: 1 },
+  'rpc/optimistic-update': { backoffCap: 2 },
+  'p2p/chord': { walkBack: 'without a network' },
+}
 
 /** By parameter, the default of release 2.0 that other values now override, as `like: linux` does. */
 const beforeImplied: Values = { 'network.transport': 'datagrams', 'network.routes': 'single' }
@@ -51,10 +52,11 @@ export function withFormerDefaults(
   )
   const isDefault = (name: string): boolean =>
     [asked, stored].every(({ shownParameters = [] }) => shownParameters.every((shown) => shown.name !== name))
-  const takesCap = isDefault('backoffCap') && (withEffect || ineffective.includes('backoffCap'))
-  const cap = takesCap && hasFormerBackoffCap(stored, point, fixed) && { backoffCap: fixed['backoffCap']! }
+  const ofModel = Object.entries(ofRelease2[stored.model] ?? {}).filter(
+    ([name, value]) => fixed[name] === value && isDefault(name) && (withEffect || ineffective.includes(name)),
+  )
   const ofNetwork = Object.entries(beforeImplied).filter(
     ([name, value]) => withEffect && fixed[name] === value && isDefault(name),
   )
-  return { ...point, ...Object.fromEntries([...former, ...ofNetwork]), ...cap }
+  return { ...point, ...Object.fromEntries([...former, ...ofModel, ...ofNetwork]) }
 }

@@ -110,9 +110,9 @@ describe('a Chord ring', () => {
     expect(run({})).toMatchObject({ keysMean: 0, keysP99: null, keylessShare: null })
   })
 
-  it('answers lookups under churn, hardly ever wrongly, and runs into more dead nodes the faster they leave', () => {
+  it('answers lookups that walk back under churn, hardly ever wrongly, and runs into more dead nodes the faster they leave', () => {
     const churn = { nodes: 300, successors: 12, routing: 'fingers-and-successors', lookups: 4000, arrivalRate: 4 }
-    const runs = [0.02, 0.2].map((churnRate) => run({ ...churn, churnRate }))
+    const runs = [0.02, 0.2].map((churnRate) => run({ ...churn, churnRate, walkBack: 'always' }))
     expect(runs.map(({ unansweredShare }) => unansweredShare)).toEqual([0, 0])
     // Table III of the ToN paper has at most 16 failures in 10 000 lookups.
     for (const { wrongShare } of runs) expect(wrongShare).toBeLessThan(0.0016)
@@ -152,6 +152,12 @@ describe('a Chord ring', () => {
     expect(responses['maintenanceBandwidth']).toBe(responses['bandwidth'])
   })
 
+  it('by default gives the old owner of a key until the predecessor of a new node has stabilised', () => {
+    const { wrongShare } = run({ nodes: 1000, churnRate: 0.4, lookups: 40_000, arrivalRate: 10 })
+    // A node lives for 2500 s, and waits for the rest of a period of 15 to 45 s: E[T²] / 2 E[T] = 16.25 s.
+    expect(wrongShare! / (16.25 / 2500)).toBeCloseTo(1, 0)
+  })
+
   it('goes on answering while nodes come and go after heavy-tailed lifetimes', () => {
     const sessions = {
       protocol: 'running',
@@ -159,6 +165,7 @@ describe('a Chord ring', () => {
       downtime: 'exponential(10min)',
       lookupInterval: 60,
       lookups: 3000,
+      walkBack: 'always',
     }
     for (const lifetime of ['weibull(0.5, 300s)', 'pareto(1.5, 200s)', 'empirical(60s 0.5, 1200s 0.5)']) {
       const { meanHops, failedShare, timeouts, deadShare, livingNodes } = run({ ...sessions, lifetime })

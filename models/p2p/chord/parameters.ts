@@ -96,8 +96,8 @@ export const parameters = {
     },
   ),
   walkBack: choice(
-    ['without a network', 'always', 'never'],
-    'Whether the node that a lookup finds passes the lookup back to a newly joined predecessor. The published protocol does not.',
+    ['never', 'always', 'without a network'],
+    'Whether the node that a lookup finds passes the lookup back to a newly joined predecessor. In the published protocol it never does.',
   ),
   refresh: choice(
     ['list and fingers', 'one entry'],

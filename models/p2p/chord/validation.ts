@@ -176,7 +176,7 @@ const protocol: Claim[] = [
 /** Half of the hosts are on either side. */
 const twoSites = { 'network.topology': 'dumbbell', 'network.linkLatency': '20ms', 'network.place': 'in-turn' } as const
 
-const withoutWalkBack: Setting[] = [{ 'network.latency': '50ms' }, { walkBack: 'never' }]
+const withAndWithoutNetwork: Setting[] = [{ 'network.latency': '50ms' }, {}]
 
 const inMessages: Claim[] = [
   claim('With 24 joins and graceful departures a minute among 1000 nodes, 15 of 10 000 lookups fail.')
@@ -194,9 +194,9 @@ const inMessages: Claim[] = [
       failedShare: { relative: 0.5, loose: true, reason: 'the table rests on 15 failures' },
     })
     .gives({ meanHops: 4.06, timeouts: 0.46, failedShare: 0.0015 }),
-  ...withoutWalkBack.map((form) =>
+  ...withAndWithoutNetwork.map((form) =>
     claim(
-      `With 60 rounds per lifetime, 1.7 % of lookups end at a wrong live node, ${'walkBack' in form ? 'if none is sent back' : 'on a network'}.`,
+      `With 60 rounds per lifetime, 1.7 % of lookups end at a wrong live node, ${'network.latency' in form ? 'on' : 'without'} a network.`,
     )
       .from(
         `${statistical}, on lookup consistency. A newcomer is unknown to its predecessor for one round, 1 / r of its life`,
