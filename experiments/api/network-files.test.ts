@@ -66,3 +66,24 @@ it.each(['latency', 'flows', 'packets'])(
     expect(await roundTrip('a a 3ms\na b 20ms\n', 'b')).toBeCloseTo(0.04, 9)
   },
 )
+
+describe.each(['auto', 'packets'])('the load of a link at the level %s', (level) => {
+  const dumbbell = { topology: 'dumbbell', linkLatency: '50ms', linkBandwidth: '1Mbps', level }
+  const run = { warmUp: 2, horizon: 12, replications: 2 }
+
+  it('includes the headers of short messages', async () => {
+    const network = { ...dumbbell, place: { clients: 'left', server: 'right' } }
+    const fix = { arrivalRate: 500, replySize: 40, requestSize: 40, semantics: 'maybe', timeout: 1 }
+    const { runs } = await sweep({ model: 'rpc/retries', title: 'Headers', network, fix, run } as never)
+    expect(runs[0]!.responses['network.maxUtilisation']).toBeCloseTo((500 * 80 * 8) / 1e6, 1)
+  })
+
+  it.each(['p2p/chord', 'p2p/kademlia'])('has the headers of %s once', async (model) => {
+    const network = { ...dumbbell, place: 'in-turn' }
+    const fix = { nodes: 64, protocol: 'running', lookupInterval: 1, lookups: 1e6 }
+    const { runs } = await sweep({ model, title: 'Headers', network, fix, run } as never)
+    const { responses } = runs[0]!
+    const carried = responses['network.utilisation[left to right]']! + responses['network.utilisation[right to left]']!
+    expect(carried / ((8 * responses['network.bytesBetweenSites']!) / 1e6)).toBeCloseTo(1, 1)
+  })
+})

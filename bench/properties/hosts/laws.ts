@@ -1,4 +1,5 @@
 // The laws that hold of any run. Each gives a sentence for every breach.
+import { headerBytes, onWire } from '../../../models/framework/network/constants.ts'
 import { largest } from '../../../models/framework/values/extremes.ts'
 import { getOrInsert } from '../../../models/framework/values/maps.ts'
 import { distance, type Fault, type FaultKind, horizonOf, lastCounted, roleOf, type Setting } from './setting.ts'
@@ -24,6 +25,8 @@ export const describe = ({ name, bytes, from, to, sent, ended, fate }: Message):
   `${name} of ${bytes} B from ${from} at ${sent} s to ${to} (${fate} at ${ended} s)`
 
 const sum = (messages: readonly Message[]): number => messages.reduce((total, { bytes }) => total + bytes, 0)
+const headersOf = (messages: readonly Message[]): number =>
+  messages.reduce((total, { bytes }) => total + onWire(bytes, headerBytes) - bytes, 0)
 const isDelivered = ({ fate }: Message): boolean => fate === 'delivered' || fate === 'receiver gone'
 const isDuring = ({ at, until }: Fault, time: number): boolean => time > at + rounding && time < until - rounding
 const faultsOf = ({ faults }: Setting, host: string, ...kinds: FaultKind[]): Fault[] =>
@@ -116,8 +119,9 @@ export function* miscounted(setting: Setting, { messages, responses }: Seen): Ge
   yield* check('network.bytesSent', horizon, messages)
   for (const [role, { length }] of Object.entries(place)) {
     const sentByRole = messages.filter(({ from }) => roleOf(from) === role)
-    // Packets add headers, acknowledgements and retransmissions.
-    const most = level === 'packets' ? Infinity : sum(sentByRole) + sum(sentAgain(setting, sentByRole))
+    // An acknowledgement is as large as the headers of its segment. Packets add retransmissions.
+    const headers = headersOf(sentByRole) + headersOf(messages.filter(({ to }) => roleOf(to) === role))
+    const most = level === 'packets' ? Infinity : sum(sentByRole) + headers + sum(sentAgain(setting, sentByRole))
     yield* check(`network.uplinkUtilisation[${role}]`, (length * horizon * upload) / 8, sentByRole, most)
   }
 }

@@ -7,6 +7,7 @@ import { type Model, type PlainValue, simulate } from '../../../models/framework
 import { system } from '../../../models/parts/index.ts'
 import rpc from '../../../models/rpc/retries/model.ts'
 import servers from '../../../models/servers/organisation/model.ts'
+import { headerBytes, segmentBytes } from '../../../models/framework/network/constants.ts'
 import { getOrInsert } from '../../../models/framework/values/maps.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 
@@ -240,7 +241,9 @@ export function withdrawnBytesStay(random: RandomStream): string[] {
   const busy = horizon * Number(run.responses[isRemote ? 'link.utilisation' : 'network.maxAccessUtilisation'])
   const queued = !isRemote && network.level === 'packets' ? 2 * ((100 * 1500 * 8) / bandwidth + 2 * latency) : 0
   // At the level `latency`, the last flight of a connection stays at the uplink.
-  const most = timeout + latency + queued + (network.level === 'latency' ? 0.06 : 0)
+  const sending = timeout + latency + queued + (network.level === 'latency' ? 0.06 : 0)
+  // Below the level `packets`, the time of the headers is added to the utilisation afterwards.
+  const most = isRemote || network.level === 'packets' ? sending : sending * (1 + headerBytes / segmentBytes)
   if ((busy > 0 && busy <= most) || isTooCoarse(run)) return []
   return [`the link is busy for ${busy} s, and not at most ${most} s: ${JSON.stringify(isRemote ? parts : network)}`]
 }

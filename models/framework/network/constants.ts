@@ -7,7 +7,11 @@ export const segmentBytes = 1460
 export const headerBytes = 40
 
 /** The size of a message with the headers of its packets, bytes. */
-export const onWire = (bytes: number): number => bytes + headerBytes * Math.max(1, Math.ceil(bytes / segmentBytes))
+export const onWire = (bytes: number, header: number): number =>
+  bytes + header * Math.max(1, Math.ceil(bytes / segmentBytes))
+
+/** The headers that the network adds to each packet of a model, bytes. */
+export const addedHeader = (use: { readonly hasHeaders?: true }): number => (use.hasHeaders ? 0 : headerBytes)
 
 /** The default queue of a slow or short link, packets. */
 export const leastQueue = 100

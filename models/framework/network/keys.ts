@@ -33,10 +33,14 @@ export interface NetworkUse<Values = never, Role extends string = string> {
   readonly pauses?: true
   /** @internal Set if it shares the links as rates, and sends no messages. */
   readonly ofRates?: true
+  /** @internal Set if the sizes of its messages include their headers, so that the network adds none. */
+  readonly hasHeaders?: true
   /** @internal Set if its `always` holds also on a network that can drop nothing. */
   readonly keepsAlways?: true
   /** Its own parameters that a network makes void, each with the key to use in its place. */
   readonly replaces?: Readonly<Record<string, string>>
+  /** @internal If the network is optional, a fault implies one. These keys then take the defaults of its own parameters. */
+  readonly equivalent?: { readonly [K in NetworkKey]?: string }
   /** Its own parameters and metrics that apply only on a network. */
   readonly only?: readonly string[]
   /** The keys that it cannot honour, each with the reason. `crashes` stands for the faults `crash` and `churn`. */

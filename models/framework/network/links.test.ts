@@ -55,13 +55,19 @@ describe.each(['latency', 'flows', 'packets'])('access links at the level %s', (
   /** The payload of a packet of 1000 bytes on the wire. */
   const bytes = level === 'packets' ? 960 : 1000
 
-  it('report their utilisation by role, and that of the busiest', () => {
-    const { responses, overloads } = run(access, steady(5, bytes), { warmUp: 20.1 })
+  it('report their utilisation with headers by role, and that of the busiest', () => {
+    const { responses, overloads } = run(access, steady(5, 960), { warmUp: 20.1 })
     expect(responses['network.uplinkUtilisation[clients]']).toBeCloseTo(0.1, 3)
     expect(responses['network.downlinkUtilisation[server]']).toBeCloseTo(0.2, 3)
     expect(responses['network.maxAccessUtilisation']).toBeCloseTo(0.4, 2)
     expect(responses).not.toHaveProperty(['network.uplinkUtilisation[server]'])
     expect(overloads).toEqual([])
+  })
+
+  it('carry an acknowledgement for each segment of a transfer', () => {
+    // 10 transfers a second of 10 segments each are answered by 100 packets of 40 bytes: 32 kbit/s.
+    const { responses } = run({ level, latency: '1ms', 'server.upload': '64kbps' }, steady(10, 14_600))
+    expect(responses['network.maxAccessUtilisation']).toBeCloseTo(0.5, 2)
   })
 
   it('are named when overloaded, with the load and a bandwidth that is enough', () => {
@@ -70,8 +76,9 @@ describe.each(['latency', 'flows', 'packets'])('access links at the level %s', (
     expect(overloads[0]!.text).toMatch(
       /^The busiest uplink of clients is overloaded: since t=0 it is offered 160kbps, 160 % of its 100kbps\. .* network\.clients\.upload=200kbps would keep/,
     )
-    // The downlink carries only what the uplink lets through.
-    expect(responses['network.downlinkUtilisation[server]']).toBeCloseTo(0.5, 2)
+    // The downlink carries only what the uplink lets through. The cheap levels add the headers of all that was sent.
+    const headers = level === 'packets' ? 0 : (20 * 40 * 8) / 200_000
+    expect(responses['network.downlinkUtilisation[server]']).toBeCloseTo(0.5 + headers, 2)
     expect(run({ ...access, 'clients.upload': '200kbps' }, steady(20, bytes)).overloads).toEqual([])
   })
 
@@ -182,8 +189,6 @@ it('names a link that acknowledgements overload', () => {
   // 10 transfers a second of 10 segments each are answered by 100 packets of 40 bytes: 32 kbit/s.
   const { overloads } = run({ latency: '1ms', level: 'packets', 'server.upload': '25kbps' }, steady(10, 14_600))
   expect(overloads).toMatchObject([{ subject: 'the uplink of server', load: expect.closeTo(32 / 25, 2) }])
-  const { responses } = run({ latency: '1ms', level: 'packets', 'server.upload': '64kbps' }, steady(10, 14_600))
-  expect(responses['network.maxAccessUtilisation']).toBeCloseTo(0.5, 2)
 })
 
 it('censors times at the level latency if a link that it ignores is overloaded', () => {

@@ -9,7 +9,7 @@ import type { NetworkSettings, RoleSettings } from './keys.ts'
 import type { Direction, Layout } from './layout.ts'
 import type { Level, LevelContext } from './levels.ts'
 import { OfferedLoads, type OverloadedLink } from './overload.ts'
-import { headerBytes, leastQueue, onWire, segmentBytes } from './constants.ts'
+import { addedHeader, leastQueue, onWire, segmentBytes } from './constants.ts'
 
 /** The utilisation for which a bandwidth is proposed. */
 export const targetUtilisation = 0.8
@@ -45,7 +45,11 @@ export class Links {
   private readonly level: Level
   readonly loads: OfferedLoads
   private readonly firstAccess: number
-  private readonly hasHeaders: boolean
+  private readonly hasPackets: boolean
+  /** The headers of each packet, bytes. */
+  private readonly header: number
+  /** Below the level `packets`, by link: the time that headers and acknowledgements would have taken since the warm-up, s. */
+  private readonly headerTimes: Float64Array
 
   constructor(context: LevelContext, level: Level) {
     this.context = context
@@ -61,32 +65,39 @@ export class Links {
         this.isDropping(link) || this.isIgnored(link.link) ? [] : { ...link, where: link.name },
       ),
     )
-    this.hasHeaders = level.packetCounts !== undefined
+    this.hasPackets = level.packetCounts !== undefined
+    this.header = addedHeader(context.use)
+    this.headerTimes = new Float64Array(count)
+    context.sim.onWarmUpEnd(() => this.headerTimes.fill(0))
     this.headOfLine = level.utilisation === undefined ? new HeadOfLine(context, this.loads) : undefined
   }
 
   /** Counts a message just before the level is given it. */
   offer(from: number, to: number, bytes: number, isTransfer: boolean): void {
     const { equalCost, settings } = this.context
-    const size = this.hasHeaders ? onWire(bytes) : bytes
     const flow = equalCost?.nextFlow ?? 0
+    const headers = 8 * (onWire(bytes, this.header) - bytes)
     // A packet that is lost has used the links, and a transfer sends it again.
-    this.offerOnRoute(from, to, (8 * size) / (isTransfer ? 1 - settings.packetLoss : 1), isTransfer, flow)
+    const delivered = isTransfer ? 1 - settings.packetLoss : 1
+    this.offerOnRoute(from, to, (8 * bytes) / delivered, headers / delivered, isTransfer, flow)
     // Each segment is acknowledged by a packet that is as large as its headers.
-    if (isTransfer && this.hasHeaders) this.offerOnRoute(to, from, 8 * (size - bytes), true, (flow + 1) >>> 0)
+    if (isTransfer) this.offerOnRoute(to, from, 0, headers, true, (flow + 1) >>> 0)
     this.headOfLine?.note(from, to, bytes, isTransfer)
   }
 
   /** A sender has withdrawn the rest of a message. */
   withdraw(from: number, to: number, bytes: number): void {
     const { layout, equalCost, settings } = this.context
-    const bits = 8 * (this.hasHeaders ? onWire(bytes) : bytes)
-    this.loads.withdraw(layout.uplink(from), bits / layout.upload[from]!)
-    this.loads.withdraw(layout.downlink(to), bits / layout.download[to]!)
+    const headers = 8 * (onWire(bytes, this.header) - bytes)
+    const withdrawAt = (link: number, bandwidth: number): void => {
+      this.loads.withdraw(link, (8 * bytes + (this.hasPackets ? headers : 0)) / bandwidth)
+      this.headerTimes[link] = Math.max(0, this.headerTimes[link]! - headers / bandwidth)
+    }
+    withdrawAt(layout.uplink(from), layout.upload[from]!)
+    withdrawAt(layout.downlink(to), layout.download[to]!)
     // Only a connection is known to have kept its route.
     const route = settings.transport === 'tcp' ? equalCost?.route(from, to, 0) : undefined
-    for (const link of (route ?? layout.route(from, to)).limited)
-      this.loads.withdraw(link, bits / layout.topology.bandwidth[link]!)
+    for (const link of (route ?? layout.route(from, to)).limited) withdrawAt(link, layout.topology.bandwidth[link]!)
   }
 
   /** A crash has discarded what waits at the uplink of a host. */
@@ -100,14 +111,40 @@ export class Links {
     return layout.siteOf.some((_, host) => this.loads.idleAt(layout.uplink(host)) > sim.now)
   }
 
-  private offerOnRoute(from: number, to: number, bits: number, isTransfer: boolean, flow: number): void {
-    const { loads, firstAccess } = this
+  /** The payload and the headers are in bits. */
+  private offerOnRoute(
+    from: number,
+    to: number,
+    payload: number,
+    headers: number,
+    isTransfer: boolean,
+    flow: number,
+  ): void {
     const { layout, equalCost } = this.context
-    loads.offer(layout.uplink(from), bits / layout.upload[from]!, isTransfer)
-    loads.offer(layout.downlink(to), bits / layout.download[to]!, isTransfer)
-    if (firstAccess === 0) return
+    this.offerAt(layout.uplink(from), layout.upload[from]!, payload, headers, isTransfer)
+    this.offerAt(layout.downlink(to), layout.download[to]!, payload, headers, isTransfer)
+    if (this.firstAccess === 0) return
     const { limited } = equalCost?.route(from, to, flow) ?? layout.route(from, to)
-    for (const link of limited) loads.offer(link, bits / layout.topology.bandwidth[link]!, isTransfer)
+    for (const link of limited) this.offerAt(link, layout.topology.bandwidth[link]!, payload, headers, isTransfer)
+  }
+
+  private offerAt(link: number, bandwidth: number, payload: number, headers: number, isTransfer: boolean): void {
+    this.loads.offer(link, (this.hasPackets ? payload + headers : payload) / bandwidth, isTransfer)
+    if (!this.hasPackets) this.headerTimes[link]! += headers / bandwidth
+  }
+
+  /** The utilisation of a link with headers and acknowledgements, from the utilisation that its level has simulated. */
+  withHeaders(link: number, simulated: number): number {
+    const headerTime = this.headerTimes[link]!
+    if (headerTime === 0 || simulated >= 1) return simulated
+    return Math.min(1, simulated + headerTime / (this.context.sim.now - this.loads.measuredSince))
+  }
+
+  /** The utilisation of an access link, with headers and acknowledgements. */
+  accessUtilisation(host: number, direction: Direction): number {
+    const { layout } = this.context
+    const link = direction === 'upload' ? layout.uplink(host) : layout.downlink(host)
+    return this.withHeaders(link, this.level.accessUtilisation(host, direction))
   }
 
   /**
@@ -123,7 +160,7 @@ export class Links {
       let sum = 0
       let most = 0
       for (let host = first; host < first + count; host++) {
-        const utilisation = this.level.accessUtilisation(host, direction)
+        const utilisation = this.accessUtilisation(host, direction)
         sum += utilisation
         most = Math.max(most, utilisation)
       }
@@ -146,7 +183,7 @@ export class Links {
 
   /** Says if datagrams overload a link, or overflow its queue in bursts. Only at the level `packets` does its queue have an end. */
   dropProblem(): Remark['finer'] {
-    if (this.hasHeaders) return undefined
+    if (this.hasPackets) return undefined
     const lasting = this.overloaded().find(
       (link) => !link.isOfTransfers && link.waiting > this.context.layout.queueAt(link.bandwidth),
     )
@@ -156,14 +193,14 @@ export class Links {
   }
 
   /**
-   * Says if the headers that only the level `packets` has would take more than half the spare capacity of a link, or
+   * Says if headers, which take time only at the level `packets`, would take more than half the spare capacity of a link, or
    * lengthen its queue noticeably. Waits grow as 1 / (1 - load).
    */
   headerProblem(): Remark['finer'] {
-    if (this.hasHeaders) return undefined
+    if (this.hasPackets) return undefined
     for (const { link, load, rate, wait } of this.loads.offered()) {
       const { name, bandwidth } = this.named(link)
-      const headers = headerBytes * Math.max((8 * rate) / bandwidth, load / segmentBytes)
+      const headers = this.header * Math.max((8 * rate) / bandwidth, load / segmentBytes)
       const whole = load + headers
       const time = this.context.layout.roundTrip / 2 + wait + load / rate
       const fills = whole > 1.1 * load && headers > (1 - load) / 2

@@ -255,9 +255,11 @@ it('shares a bottleneck equally, and counts its bytes', () => {
   expect(responses).toMatchObject({
     'network.bytesSent': 5e5,
     'network.bytesBetweenSites': 3e5,
-    'network.utilisation[right to left]': 0,
   })
-  expect(responses['network.utilisation[left to right]']).toBeCloseTo(0.3, 9)
+  // The 6850 + 13 699 segments have headers of 40 bytes, and acknowledgements of that size.
+  const headers = (20_549 * 40) / 100e6
+  expect(responses['network.utilisation[left to right]']).toBeCloseTo(0.3 + headers, 9)
+  expect(responses['network.utilisation[right to left]']).toBeCloseTo(headers, 9)
 })
 
 it.each([1, 2])('takes within 10 % as long in packets as in flows for %i long transfers', (count) => {
@@ -286,7 +288,7 @@ it('warns of a busy link whose bandwidth the level ignores', () => {
   const { fates, remarks } = carry({ ...dumbbell, level: 'latency' }, [[0, 0, 1, 50e6]])
   // Its first window is acknowledged after a round trip and one packet, and the rest then takes no time on the link.
   expect(fates).toEqual([0.02 + 0.0015 + 0.01])
-  expect(remarks![0]!.text).toContain('left to right is offered 50 %')
+  expect(remarks![0]!.text).toContain('left to right is offered 51 %')
 })
 
 describe.each(['latency', 'flows', 'packets'])('at the level %s, a transfer', (level) => {

@@ -142,8 +142,8 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   readonly level: Level
   /** @internal */
   readonly equalCost: EqualCostRoutes | undefined
-  /** Present if any link has a bandwidth. */
-  private readonly links: Links | undefined
+  /** @internal Present if any link has a bandwidth. */
+  readonly links: Links | undefined
   /** @internal Present if messages can be dropped or held up. */
   faults: FaultLayer | undefined
   /** Under the transport `tcp`: the connections or, until a message needs them, what watches for that. */
@@ -575,7 +575,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     const { topology } = this.layout
     return linkLevels(topology, this.settings.sites.names).map(([link, name]) => {
       const offered = (8 * this.offered[link]!) / topology.bandwidth[link]! / (this.sim.now - this.since)
-      return [name, offered + (this.level.utilisation?.(link) ?? 0)]
+      return [name, this.links!.withHeaders(link, offered + (this.level.utilisation?.(link) ?? 0))]
     })
   }
 

@@ -78,7 +78,8 @@ export class OfferedLoads {
   private readonly rowOf: Int32Array
   private rows = new Float64Array(8 * Queue.size)
   private readonly used: number[] = []
-  private measuredSince: number
+  /** When the warm-up ended, s. */
+  measuredSince: number
 
   constructor(sim: Simulation, links: number, room = unlimitedRoom) {
     this.sim = sim

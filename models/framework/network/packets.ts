@@ -17,7 +17,7 @@ import type { Direction } from './layout.ts'
 import type { Level, LevelContext } from './levels.ts'
 import type { OnLinks } from './record/recorder.ts'
 import { siteBuilder } from './sites.ts'
-import { headerBytes, onWire, packetTime, segmentBytes, tcpOptions } from './constants.ts'
+import { addedHeader, onWire, packetTime, segmentBytes, tcpOptions } from './constants.ts'
 import type { OnDropped } from './transfers.ts'
 import type { Withdrawal } from './sending.ts'
 
@@ -91,7 +91,7 @@ export class Packets implements Level {
     this.network = new PacketNetwork(sim, topology, {
       name: 'network.',
       routing: { nextLink },
-      headerBytes,
+      headerBytes: addedHeader(context.use),
       link: (id) => ({ queueLimit: layout.queueAt(topology.bandwidth[id]!) }),
     })
     this.transfersAt = new Int32Array(topology.links)
@@ -374,7 +374,14 @@ export class Packets implements Level {
     const through = this.isLost() ? losing(onDropped) : added === 0 ? then : delayed(this.sim, added, then)
     if (this.context.equalCost === undefined)
       this.network.send(first + path.from, first + path.to, bytes, through, onDropped)
-    else this.forward(path, this.context.layout.uplink(path.from), bytes + headerBytes, through, onDropped)
+    else
+      this.forward(
+        path,
+        this.context.layout.uplink(path.from),
+        bytes + addedHeader(this.context.use),
+        through,
+        onDropped,
+      )
   }
 
   /** Takes a packet from link to link. The routing of `network` cannot, since it does not see the flow. */
@@ -399,8 +406,9 @@ export class Packets implements Level {
   private passedAt({ from, to, flow }: PacketPath, bytes: number, began: number): number {
     const { layout, equalCost } = this.context
     const { limited } = equalCost?.route(from, to, flow) ?? layout.route(from, to)
+    const size = onWire(bytes, addedHeader(this.context.use))
     const freeAt = (link: Link): number =>
-      Math.max(link.medium.idleFrom(this.sim.now), began + link.transmissionTime(onWire(bytes)))
+      Math.max(link.medium.idleFrom(this.sim.now), began + link.transmissionTime(size))
     const { links } = this.network
     const atEnds = Math.max(freeAt(links[layout.uplink(from)]!), freeAt(links[layout.downlink(to)]!))
     return limited.reduce((latest, id) => Math.max(latest, freeAt(links[id]!)), atEnds)

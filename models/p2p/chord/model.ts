@@ -75,6 +75,7 @@ export default defineModel({
     // With a churnRate the number of nodes is a random walk, so there are spare hosts.
     roles: { nodes: (p) => (p.churnRate > 0 ? 2 * p.nodes : p.nodes) },
     optional: true,
+    hasHeaders: true,
     replaces: { latency: 'latency', latencyScope: 'jitter' },
     only: ['deadline', 'departure', 'refresh', 'stretch'],
   },

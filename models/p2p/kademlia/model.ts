@@ -40,6 +40,7 @@ export default defineModel({
   network: {
     roles: { nodes: 'nodes' },
     optional: true,
+    hasHeaders: true,
     replaces: { latency: 'latency', underlay: 'topology' },
     refuses: { crashes: 'its nodes fail by its own parameters, such as failedFraction' },
     only: [...Object.keys(messageParameters), 'unansweredShare', 'stretch'],

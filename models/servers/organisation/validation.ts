@@ -248,11 +248,11 @@ export default [
       requestSize: 0,
       replySize: '100kB',
     })
-    // The formula has neither headers, which packets would add, nor slow start, which costs nothing on so short a link.
+    // The latency has neither headers, which packets would add, nor slow start, which costs nothing on so short a link.
     .with({ 'network.topology': 'dumbbell', 'network.linkLatency': '100us', 'network.linkBandwidth': '10Mbps' })
     .with({ 'network.level': 'flows', 'network.clients.place': 'left', 'network.server.place': 'right' })
     .run({ warmUp: 100, horizon: 3100, replications: 10 })
-    .gives({ meanLatency: cpu / (1 - 6.25 * cpu) + 0.16 + 0.0002, 'network.maxUtilisation': 0.5 }),
+    .gives({ meanLatency: cpu / (1 - 6.25 * cpu) + 0.16 + 0.0002, 'network.maxUtilisation': 0.5 * (1 + 40 / 1460) }),
   claim('Requests that each have a thread still queue for a single disk.')
     .from(`Processor sharing, then an M/M/1 queue: ${bcmp}`)
     .with({ organisation: 'thread-per-request', spawn: 0, arrivalRate: 160, missRatio: 0.5, disks: 1 })

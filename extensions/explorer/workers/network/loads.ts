@@ -154,18 +154,18 @@ export class Loads {
   /** The time for which each link and processor has been busy since the warm-up, s. */
   private busyTimes(): Float64Array {
     const { firstProcessor, offered } = this
-    const { level, layout, processors, hosts, sim } = this.network
+    const { level, links, layout, processors, hosts, sim } = this.network
     const times = new Float64Array(firstProcessor + hosts)
     const measured = sim.now - this.measuredSince
     if (measured === 0) return times
     for (const [link, bandwidth] of layout.topology.bandwidth.entries())
       if (layout.topology.has(link) && bandwidth < Infinity)
-        times[link] = offered[link]! + measured * (level.utilisation?.(link) ?? 0)
+        times[link] = measured * links!.withHeaders(link, offered[link]! / measured + (level.utilisation?.(link) ?? 0))
     for (let host = 0; host < hosts; host++) {
       const uplink = layout.uplink(host)
       const downlink = layout.downlink(host)
-      if (layout.upload[host]! < Infinity) times[uplink] = measured * level.accessUtilisation(host, 'upload')
-      if (layout.download[host]! < Infinity) times[downlink] = measured * level.accessUtilisation(host, 'download')
+      if (layout.upload[host]! < Infinity) times[uplink] = measured * links!.accessUtilisation(host, 'upload')
+      if (layout.download[host]! < Infinity) times[downlink] = measured * links!.accessUtilisation(host, 'download')
       times[firstProcessor + host] = measured * (processors?.utilisation(host) ?? 0)
     }
     return times

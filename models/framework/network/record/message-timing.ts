@@ -3,7 +3,7 @@
  * the delays of faults are known, and the rest of the time on the links is divided among them: see `onLinks`.
  */
 import type { ModelNetwork } from '../network.ts'
-import { onWire } from '../constants.ts'
+import { addedHeader, onWire } from '../constants.ts'
 import { isTransfer } from '../transfers.ts'
 import type { OnLinks, RecordedMessage } from './recorder.ts'
 import { negligible, type Segment, type SegmentSource, timed } from './steps.ts'
@@ -65,7 +65,7 @@ export class MessageTiming implements SegmentSource, OnLinks {
       ...(level === 'latency' ? [] : limited.map((link) => [link, bandwidth[link]!] as const)),
       [layout.downlink(to), layout.download[to]!],
     ]
-    const bits = 8 * (level === 'packets' ? onWire(bytes) : bytes)
+    const bits = 8 * (level === 'packets' ? onWire(bytes, addedHeader(network.use)) : bytes)
     this.enteredAt = sim.now
     this.leaveProcessor('from')
     this.distance = layout.latency(from, to)
