@@ -93,6 +93,20 @@ it('refuses a column of times without a unit if they are implausible, and propos
 })
 
 it.each([
+  ['empirical(long.csv work)', '0.8/s', true],
+  ['empirical(long.csv work)', '0.04/s', false],
+  ['empirical(long.csv work (s))', '0.8/s', false],
+])(
+  'refuses %s at %s in a model whose times are seconds, if the load is implausible',
+  async (service, rate, isRefused) => {
+    write('long.csv', 'n,work\n1,9\n2,30\n')
+    const file = study(`model: queueing/mg1\nfix: { service: ${service}, arrivalRate: ${rate} }`)
+    const { err } = await runHere('run', file, '--horizon', '300s', '--replications', '1')
+    expect(err.includes('service needs a unit: write empirical(long.csv work (ms))')).toBe(isRefused)
+  },
+)
+
+it.each([
   ['box.calls++', true],
   ['box.calls', false],
 ])('warns of two policies that import one file only if it has state: %s', { tags: 'long' }, async (use, warns) => {

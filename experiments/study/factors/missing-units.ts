@@ -1,6 +1,7 @@
 import { roundedQuantity } from '../../../models/framework/values/quantity.ts'
 import { resolvedPoint } from '../../../models/framework/model/resolve.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
+import { offeredLoad } from '../../../models/framework/model/laws.ts'
 import type { Values } from '../../../models/framework/model/load.ts'
 import { meanTime } from '../../../models/framework/values/durations.ts'
 import { withMissingUnit } from '../../../models/framework/parameters/data/data-column.ts'
@@ -21,7 +22,7 @@ const purposes = {
 }
 
 /**
- * The times and bandwidths that have no unit, and are implausible in the base unit or overload their part.
+ * The times and bandwidths that have no unit, and are implausible in the base unit or overload their model or part.
  * @param written what the user has written for a parameter
  */
 export function missingUnits(
@@ -56,19 +57,29 @@ const secondsOf = (value: unknown): number => (value ? meanTime(value as number)
 function isTooLong(model: Model, name: string, p: Values, horizon: number): boolean {
   const time = secondsOf(p[name])
   const isLong = time >= implausible.latency
-  const usual = defaultTime(model, name)
+  const usual = secondsOf(defaultValue(model, name))
   if (purposes.timeOut.test(name) && time > horizon) return true
   if (purposes.overhead.test(name) && Number.isNaN(usual)) return isLong
-  if (model.system === undefined) return isLong && (name.startsWith('network.') || time >= implausible.factor * usual)
+  if (model.system === undefined)
+    return (
+      isLong && (name.startsWith('network.') || time >= implausible.factor * usual || causesOverload(model, name, p))
+    )
   if (purposes.latencyOfPart.test(name)) return isLong
   const overloads = (name.endsWith('.work') && model.overloads?.(p, horizon)) || []
   return overloads.some(({ part, comes, does }) => name.startsWith(`${part}.`) && comes > implausible.load * does)
 }
 
+/** Whether the offered load is implausible, and would be lower with the default of this time. */
+function causesOverload(model: Model, name: string, p: Values): boolean {
+  const loadAt = (values: Values): number => offeredLoad(model.laws ?? {}, values) ?? 0
+  const load = loadAt(p)
+  return load > implausible.load && loadAt({ ...p, [name]: defaultValue(model, name) }) < load
+}
+
 /** The time of a class is compared with the default of all requests. */
-function defaultTime({ parameters }: Model, name: string): number {
+function defaultValue({ parameters }: Model, name: string): unknown {
   const parameter = parameters[parameters[name]!.field?.within === 'class' ? name.split('.').at(-1)! : name]!
-  return secondsOf(parameter.resolve(parameter.parse(parameter.default)))
+  return parameter.resolve(parameter.parse(parameter.default))
 }
 
 /** Whether a value, or one of a list, is a number, a distribution of numbers or a column of times without a unit. */
