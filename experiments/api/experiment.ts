@@ -25,6 +25,8 @@ import { type MeasuredReader, Results, type ResultsContext } from './results.ts'
 import { plainStudyOf, type ResolvedStudy } from '../study/resolved.ts'
 import { sourceOfObject, withNamedPolicies } from '../study/study-object.ts'
 import type { Findings } from '../run/sweep/findings.ts'
+import { identicalLevels } from '../run/sweep/identical-levels.ts'
+import { ofVariant } from '../study/variants/overlay.ts'
 import { joinedFindings } from '../run/sweep/joined-findings.ts'
 import { checkCount, countLimits } from '../../models/framework/values/limits.ts'
 import { resolveStudy } from '../study/resolve.ts'
@@ -109,7 +111,8 @@ export function studyOfSetting<P extends Parameters, M extends Metrics>(
 export async function experiment<Metric extends string>(
   study: ResolvedStudy,
   executorOf: (variant: Study) => Executor | Promise<Executor>,
-  options: Options & Pick<ResultsContext, 'converters'> & { readonly keepsLength?: boolean },
+  options: Options &
+    Pick<ResultsContext, 'converters'> & { readonly keepsLength?: boolean; readonly warn?: (text: string) => void },
   measuredOf?: (plain: Study) => Promise<MeasuredReader>,
 ): Promise<Results<Metric>> {
   const plain = plainStudyOf(study)
@@ -124,6 +127,8 @@ export async function experiment<Metric extends string>(
     found[i] = findings
     return { missing: 0, detail: findings.description.detail }
   })
+  for (const [i, { description, runs }] of found.entries())
+    for (const text of identicalLevels(description.factors, runs)) options.warn?.(ofVariant(planned[i]!, text))
   const finished = planned.flatMap(({ model }, i) => finishedRuns(model, found[i]!.runs, study.description, i))
   return new Results(joinedFindings(study, found), measured, planned, { finished, converters: options.converters })
 }

@@ -29,7 +29,7 @@ import {
   studyOfSetting,
   experiment,
 } from './experiment.ts'
-import { withFileWarnings } from './file-warnings.ts'
+import { warn, withFileWarnings } from './file-warnings.ts'
 import type { Converters, MeasuredReader } from './results.ts'
 import { checkCount, countLimits } from '../../models/framework/values/limits.ts'
 import { refuseIdle, refuseMissingValues } from '../study/factors/stated-values.ts'
@@ -89,7 +89,7 @@ export async function sweep<
   const executorOf = async ({ model }: Study): Promise<Executor> =>
     jobs === 1 ? inThisThread((spec) => recordOf(async () => model, spec)) : threads(jobs)
   const measuredOf = (plain: Study): Promise<MeasuredReader> => withFileWarnings(() => measuredReader(plain))
-  return await experiment(study, executorOf, { ...options, converters }, measuredOf)
+  return await experiment(study, executorOf, { ...options, converters, warn }, measuredOf)
 }
 
 /**

@@ -17,6 +17,7 @@ import {
   studyOfSetting,
   experiment,
 } from './experiment.ts'
+import { warn } from './file-warnings.ts'
 import type { Results } from './results.ts'
 import type { Executor } from '../run/executor/executor.ts'
 import { refuseIdle } from '../study/factors/stated-values.ts'
@@ -42,7 +43,7 @@ export async function sweep<P extends Parameters, M extends Metrics>(
   const noFiles = { modelNames: async () => [], findModel: async () => undefined, readText: () => undefined }
   const study = await resolveObject(given as StudyObject, noFiles)
   refuseIdle(study)
-  return await experiment(study, executorOf, options)
+  return await experiment(study, executorOf, { ...options, warn })
 }
 
 function executorOf({ model }: { readonly model: Model }): Executor {

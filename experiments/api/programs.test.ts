@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { runsText } from '../../analysis/csv/runs-text.ts'
 import { defineModel, integer } from '../../models/framework/model/definition.ts'
 import { replicate, simulate, sweep, validate } from './index.ts'
@@ -137,4 +137,12 @@ describe('two studies of one name', () => {
     expect(once).toBeCloseTo(2, 9)
     expect(twice).toBeCloseTo(3, 9)
   })
+})
+
+it('a program is warned once if all levels of a factor give identical runs', async () => {
+  using warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+  // A single caller never needs a second CPU.
+  const vary = { clientCpus: [1, 2], latency: ['1ms', '2ms'] }
+  await sweep({ model: 'rpc/call', vary, run: { warmUp: 0, horizon: 1, replications: 2 } })
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/^Warning: All levels of clientCpus give identical runs/)]])
 })

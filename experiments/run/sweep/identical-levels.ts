@@ -1,5 +1,4 @@
 /** Finds the factors of a sweep that have changed nothing. The records show this, so it needs no declaration of the model. */
-import { isDeepStrictEqual } from 'node:util'
 import type { Factor, RunRecord } from '../../../analysis/record.ts'
 import { getOrInsert } from '../../../models/framework/values/maps.ts'
 
@@ -23,8 +22,14 @@ function areIdentical(runs: readonly RunRecord[], held: readonly Factor[]): bool
     const key = JSON.stringify([run.replication, held.map(({ name }) => run.parameters[name])])
     const first = getOrInsert(firsts, key, () => run)
     if (first.point === run.point) continue
-    if (first.fingerprint !== run.fingerprint || !isDeepStrictEqual(first.responses, run.responses)) return false
+    if (!areEqual(first, run)) return false
     hasPairs = true
   }
   return hasPairs
 }
+
+const areEqual = (one: RunRecord, other: RunRecord): boolean =>
+  one.fingerprint === other.fingerprint &&
+  Object.keys({ ...one.responses, ...other.responses }).every((name) =>
+    Object.is(one.responses[name], other.responses[name]),
+  )
