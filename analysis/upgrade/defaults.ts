@@ -15,6 +15,31 @@ const ofRelease2: Readonly<Record<string, Values>> = {
 /** By parameter, the default of release 2.0 that other values now override, as `like: linux` does. */
 const beforeImplied: Values = { 'network.transport': 'datagrams', 'network.routes': 'single' }
 
+/** By preset and key of a part, the value that it had up to release 2.0. */
+const formerOfPresets: Readonly<Record<string, Values>> = {
+  envoy: { backoffCap: 0.25 },
+  polly: { returns: false },
+  istio: {
+    backoffCap: 0.25,
+    timeoutCoversConnect: false,
+    countsCallerTimeouts: false,
+    ejectOn: 'all',
+    detection: 'recent',
+    ejectionTime: 10,
+    maxEjected: 1,
+  },
+}
+
+/** The former values of the presets that a design point selects, by their full names. */
+const formerValuesOfPresets = (point: Values): (readonly [string, Values[string]])[] =>
+  Object.keys(point)
+    .filter((name) => name.endsWith('.like'))
+    .flatMap((like) =>
+      Object.entries(formerOfPresets[String(point[like])] ?? {}).map(
+        ([key, value]) => [like.replace(/like$/, key), value] as const,
+      ),
+    )
+
 /** The present defaults came together with `shownParameters`. */
 const hasFormerDefaults = ({ shownParameters }: StudyDescription): boolean => shownParameters === undefined
 
@@ -52,7 +77,7 @@ export function withFormerDefaults(
   )
   const isDefault = (name: string): boolean =>
     [asked, stored].every(({ shownParameters = [] }) => shownParameters.every((shown) => shown.name !== name))
-  const ofModel = Object.entries(ofRelease2[stored.model] ?? {}).filter(
+  const ofModel = [...Object.entries(ofRelease2[stored.model] ?? {}), ...formerValuesOfPresets(point)].filter(
     ([name, value]) => fixed[name] === value && isDefault(name) && (withEffect || ineffective.includes(name)),
   )
   const ofNetwork = Object.entries(beforeImplied).filter(

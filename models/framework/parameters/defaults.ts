@@ -1,3 +1,4 @@
+import { toDigits } from '../values/numbers.ts'
 import { membersOf } from './mix.ts'
 import type { Parameter, Parameters, PlainValue } from './parameter.ts'
 
@@ -13,14 +14,24 @@ export function defaultOf(parameters: Parameters, name: string, given: Readonly<
   if (inherits !== undefined) return (given[inherits] as PlainValue) ?? defaultOf(parameters, inherits, given)
   if (parameter.yieldsTo?.some((other) => (given[other] ?? 'none') !== 'none')) return 'none'
   if (parameter.defaultBy === undefined) return parameter.default
-  for (const { name: other, values } of parameter.defaultBy) {
+  for (const { name: other, values, times } of parameter.defaultBy) {
     const value = given[other] ?? defaultOf(parameters, other, given)
     const known = namesIn(parameters[other]!, value).filter((one) => Object.hasOwn(values, one))
     const found = known[parameter.skips ?? 0]
-    if (found !== undefined) return values[found]!
+    if (found === undefined) continue
+    if (times === undefined) return values[found]!
+    const base = Number(parameters[times]!.parse(given[times] ?? defaultOf(parameters, times, given)))
+    // Ten times 70 ms are 700 ms exactly.
+    if (base > 0) return toDigits(Number(values[found]) * base, 15)
   }
   return parameter.ofKind ?? parameter.default
 }
+
+/** The `defaultBy` of a parameter whose name has got a prefix, such as `web.`, as have those of the others. */
+export const prefixedDefaults = (defaultBy: DefaultBy, prefix: string): DefaultBy =>
+  defaultBy.map(({ name, values, times }) => ({ name: prefix + name, values, ...(times && { times: prefix + times }) }))
+
+type DefaultBy = NonNullable<Parameter['defaultBy']>
 
 /** A distribution is looked up by its name, a policy by that of its file, and a mix by its members. */
 function namesIn({ kind, decision, member }: Parameter, value: unknown): string[] {

@@ -36,11 +36,18 @@ export interface Parameter<T = unknown> {
    * Other defaults, by the value of another parameter: `[{ name: 'backoff', values: { fixed: 'none' } }]`. The first entry that has one counts.
    * Values are canonical; a distribution is looked up by its name.
    */
-  readonly defaultBy?: readonly { readonly name: string; readonly values: Readonly<Record<string, PlainValue>> }[]
+  readonly defaultBy?: readonly {
+    readonly name: string
+    readonly values: Readonly<Record<string, PlainValue>>
+    /** @internal A third parameter, of whose value the `values` are multiples. */
+    readonly times?: string
+  }[]
   /** Another parameter whose value it takes unless it is given. */
   readonly inherits?: string
   /** @internal Its default, where the given values of other parameters imply it. */
   implied?(given: Readonly<Record<string, unknown>>): PlainValue
+  /** @internal What implies that default, for a note to the user: `like=linux`; undefined if nothing does. */
+  readonly impliedBy?: (given: Readonly<Record<string, unknown>>) => string | undefined
   /** @internal For `like`: the presets whose products talk over TCP. */
   readonly overTcp?: readonly string[]
   /** Other parameters that exclude it. If one of them has a value, its default is `none`. */

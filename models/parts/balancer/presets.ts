@@ -227,7 +227,7 @@ export const presets: Presets<typeof ownParameters> = {
       'num_retries: 2 with previous_hosts': 'attempts: 3',
     },
     omits:
-      'For back-off and retry budgets put a retry part in front, and for circuit breakers a bulkhead. Zones, the gradual spill-over between priorities, and ejection by failure percentage are not modelled.',
+      'timeout limits each attempt, whereas the timeout of a route covers all attempts. For that, for back-off and for retry budgets put a retry part in front, and for circuit breakers a bulkhead. Zones, the gradual spill-over between priorities, and ejection by failure percentage are not modelled.',
   },
   istio: {
     product: 'Istio sidecar without a DestinationRule',
@@ -243,9 +243,24 @@ export const presets: Presets<typeof ownParameters> = {
         doc: 'connectTimeout of the mesh is 10 s.',
         source: 'https://github.com/istio/istio/blob/master/pkg/config/mesh/mesh.go',
       },
+      timeoutCoversConnect: { value: true, doc: 'A time-out includes the time to connect, as in Envoy.' },
+      countsCallerTimeouts: {
+        value: true,
+        doc: 'A perTryTimeout, which is the time-out of a retry part in front, ends the active request, and counts as a failure of the host.',
+      },
+      ejectOn: {
+        value: 'down lost timed-out 5xx',
+        doc: 'With outlierDetection, failed connections, resets and time-outs count like 5xx responses.',
+      },
+      detection: { value: 'consecutive', doc: 'outlierDetection is that of Envoy, without its success rates.' },
+      ejectionTime: { value: '30s', doc: 'baseEjectionTime is 30 s.' },
+      maxEjected: { value: '10%', doc: 'maxEjectionPercent is 10, so a service of fewer than ten pods ejects none.' },
     },
-    options: { 'simple: ROUND_ROBIN': 'policy: round-robin', 'connectTimeout: 1s': 'connectTimeout: 1s' },
-    omits:
-      'Outlier detection is off, as in Istio; like: envoy has it. For retries put a retry with like: istio in front.',
+    options: {
+      'simple: ROUND_ROBIN': 'policy: round-robin',
+      'connectTimeout: 1s': 'connectTimeout: 1s',
+      'outlierDetection with consecutive5xxErrors: 5, maxEjectionPercent: 50': 'maxFails: 5, maxEjected: 50%',
+    },
+    omits: 'For retries put a retry with like: istio in front.',
   },
 }

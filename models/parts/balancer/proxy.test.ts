@@ -143,6 +143,17 @@ describe('outlier detection', () => {
     expect(timesOf('a')).toEqual([1, 41, 111, 181, 251])
   })
 
+  it('of Istio is that of Envoy', () => {
+    const { timesOf } = run({ ...envoy, like: 'istio' }, [broken, well], twiceIn10s)
+    expect(timesOf('a')).toEqual([1, 41, 111, 211])
+    expect(run({ ...envoy, like: 'istio' }, [() => 'limited', well], eachSecond(6)).timesOf('a')).toHaveLength(3)
+  })
+
+  it('of Istio counts the time-outs of a retry in front', () => {
+    const { calls } = run({ ...envoy, like: 'istio' }, [takes(99), well], [0, 2, 3], { timeout: 1 })
+    expect(calls).toBe('a@0 b@2 b@3')
+  })
+
   it('forgets an ejection after an interval in rotation', () => {
     const { timesOf } = run(envoy, [(now) => (now === 1 || now === 51 ? 'failed' : 0), well], twiceIn10s)
     expect(timesOf('a').slice(0, 4)).toEqual([1, 41, 51, 91])
@@ -321,10 +332,10 @@ describe('a balancer in a system', () => {
     expect(responses['clients.success']).toBe(1)
   })
 
-  it('like Envoy, but not like HAProxy, times out while it connects', () => {
+  it('like Envoy or Istio, but not like HAProxy, times out while it connects', () => {
     const cutOff = { kind: 'partition', part: 'near', share: undefined }
     const hasTimedOut = (like: string) => runOf(like, cutOff, { timeout: 0.5 }).responses['clients.success'] === 0
-    expect(['envoy', 'haproxy'].map(hasTimedOut)).toEqual([true, false])
+    expect(['envoy', 'istio', 'haproxy'].map(hasTimedOut)).toEqual([true, true, false])
   })
 
   it.each([

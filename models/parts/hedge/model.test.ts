@@ -19,6 +19,13 @@ describe('a hedge', () => {
     expect([2, 3]).toContain(callsAt(hedge(unequal), [0])[0]![0])
   })
 
+  it('like Polly sends all its hedged requests, although there are fewer services', () => {
+    const servers: Scripted[] = []
+    const two = (sim: Simulation): Service[] => [0, 1].map((i) => (servers[i] = new Scripted(sim, [9])))
+    callsAt(hedge(two, { like: 'polly', more: 3, picks: 'first' }), [0])
+    expect(servers.flatMap(({ times }) => times)).toEqual([0, 2, 1, 3])
+  })
+
   it('knows how many it has asked twice, also where there is one server, or never a second call', () => {
     const hedged = (after: string): number => {
       const made: Hedge[] = []

@@ -38,6 +38,7 @@ export const presets = {
     source: 'https://github.com/App-vNext/Polly/blob/main/docs/strategies/hedging.md',
     sets: {
       more: { value: 1, doc: 'MaxHedgedAttempts is 1, in addition to the first call.' },
+      returns: { value: true, doc: 'Each attempt runs the original callback again, so it may reach the same server.' },
       after: { value: '2s', doc: 'Delay is 2 s.' },
       retryOn: { value: 'all', doc: 'ShouldHandle accepts every failure, which starts the next attempt at once.' },
       cancels: { value: 'all', doc: 'The first acceptable result cancels the other attempts.' },

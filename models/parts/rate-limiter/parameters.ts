@@ -152,7 +152,7 @@ export const dependsOn: Dependencies<typeof parameters> = {
   period: { policy: [...windows, 'gradient'] },
   wait: { policy: ['token-bucket', ...windows, 'quota'] },
   delay: { policy: 'leaky-bucket', nodelay: false },
-  nodelay: { policy: 'leaky-bucket' },
+  nodelay: { policy: 'leaky-bucket', burst: { not: 0 } },
   perKey: { policy: [...rates, 'quota'] },
   discipline: mayWait,
   guaranteed: { policy: concurrencies },

@@ -125,6 +125,8 @@ export const hasWindowBudget = (p: Settings): boolean => p.budget < Infinity && 
 export function check(p: Settings & { readonly like: string }): string | undefined {
   if (p.like === 'finagle' && p.backoffBase === 0 && (p.backoff === 'linear' || p.backoff === 'exponential'))
     return `backoff is ${p.backoff}, but backoffBase is 0 with like: finagle, so no retry would wait: expected a backoffBase too, such as 100ms.`
+  if (p.like !== 'none' && p.backoffBase > p.backoffCap)
+    return `backoffBase is above backoffCap, which is ${ownParameters.backoffCap.format(p.backoffCap)}, so every back-off would be shortened: with like: ${p.like}, state a longer backoffCap too.`
   const takesTime = typeof p.backoff !== 'string' || (p.backoff !== 'none' && p.backoffBase > 0)
   const runsOut = hasWindowBudget(p) || p.quota < Infinity || p.maxTokens < Infinity || p.nextServer === 'untried-only'
   if (Math.min(p.attempts, p.attemptCap) < Infinity || takesTime || runsOut) return envoyProblem(p)

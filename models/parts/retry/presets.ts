@@ -55,7 +55,7 @@ export const presets = {
       },
       backoff: { value: 'exponential', doc: 'The back-off is exponential.' },
       backoffBase: { value: '25ms', doc: 'base_interval is 25 ms.' },
-      backoffCap: { value: '250ms', doc: 'max_interval is ten times the default base_interval.' },
+      backoffCap: { value: '250ms', doc: 'max_interval is ten times base_interval.', proportionalTo: 'backoffBase' },
       jitter: { value: 'full', doc: 'The back-off has full jitter.' },
       retryOn: {
         value: 'down lost timed-out 5xx',
@@ -81,7 +81,7 @@ export const presets = {
       'max_retries: 10': 'concurrentRetries: 10',
       retry_budget: 'budget: 20%',
       'retry_budget with budget_percent 25, min_retry_concurrency 10': 'budget: 25%, concurrentRetries: 10',
-      'base_interval: 100ms': 'backoffBase: 100ms, backoffCap: 1s',
+      'base_interval: 100ms': 'backoffBase: 100ms',
     },
     omits:
       'The back-off doubles as in the source code (up to 25, 50, 100 ms), whereas the documentation gives 25, 75, 175 ms. previous_hosts draws again only host_selection_retry_max_attempts times, whereas nextServer always finds an untried server. To retry failed connections but no 503, give a balancer like Envoy behind it unavailable: pass.',
@@ -97,7 +97,11 @@ export const presets = {
       nextServer: { value: 'untried', doc: 'The host predicate previous_hosts avoids the hosts that were tried.' },
       backoff: { value: 'exponential', doc: 'The back-off is that of Envoy.' },
       backoffBase: { value: '25ms', doc: 'base_interval of Envoy is 25 ms.' },
-      backoffCap: { value: '250ms', doc: 'max_interval of Envoy is ten times the default base_interval.' },
+      backoffCap: {
+        value: '250ms',
+        doc: 'max_interval of Envoy is ten times base_interval.',
+        proportionalTo: 'backoffBase',
+      },
       jitter: { value: 'full', doc: 'The back-off has full jitter.' },
     },
     options: {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Simulation } from '../../../engine/index.ts'
 import { simulate } from '../../framework/index.ts'
+import { resolveParameters } from '../../framework/model/resolve.ts'
 import { type FaultList, Faults, Retry, type System, system } from '../index.ts'
 import { callsAt, type Sent } from '../testing/calls-at.ts'
 import { type Reply, Scripted } from '../testing/scripted.ts'
@@ -26,6 +27,33 @@ function responsesOf(parts: System['parts'], faults: FaultList, horizon: number)
 }
 
 describe('the back-off', () => {
+  it.each(['envoy', 'istio'])('of %s grows to ten times a stated base, unless the cap is stated too', (like) => {
+    const options = { like, attempts: 7, retryOn: 'all', backoffBase: '1s', jitter: 'none', deadline: 'unlimited' }
+    expect(run(options).times).toEqual([0, 1, 3, 7, 15, 25, 35])
+    expect(run({ ...options, backoffCap: '2s' }).times).toEqual([0, 1, 3, 5, 7, 9, 11])
+  })
+
+  it('of Envoy has that cap in a system too, and in the client of a service', () => {
+    const parts = {
+      clients: { part: 'open-clients', calls: 'api' },
+      api: { part: 'service', client: { like: 'envoy', backoffBase: '70ms' }, calls: 'retry' },
+      retry: { part: 'retry', like: 'envoy', calls: 'db' },
+      db: { part: 'station' },
+    }
+    const model = system({ name: 'test/retry', title: 'Retries', parts })
+    expect(resolveParameters(model, {}).values).toMatchObject({
+      'api.client.backoffCap': 0.7,
+      'retry.backoffCap': 0.25,
+    })
+    expect(resolveParameters(model, { 'retry.backoffBase': '2s' }).values).toMatchObject({ 'retry.backoffCap': 20 })
+  })
+
+  it('is refused if the cap of a preset would shorten a stated base', () => {
+    expect(() => run({ like: 'grpc', backoffBase: '2s' })).toThrow('backoffBase is above backoffCap, which is 1s')
+    const stated = { like: 'grpc', retryOn: 'all', jitter: 'none', backoffBase: '2s', backoffCap: '5s' }
+    expect(run(stated).times).toEqual([0, 2, 6, 11])
+  })
+
   it('is fixed or linear without jitter, unless that is asked for', () => {
     expect(run({ backoff: 'fixed', backoffBase: 1 }).times).toEqual([0, 1, 2])
     expect(run({ backoff: 'linear', backoffBase: 1, attempts: 4 }).times).toEqual([0, 1, 3, 6])

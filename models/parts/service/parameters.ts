@@ -3,6 +3,7 @@ import type { Dependencies } from '../../framework/parameters/dependencies.ts'
 import type { Parameters } from '../../framework/parameters/parameter.ts'
 import { times } from '../../framework/parameters/quantities.ts'
 import { count, duration, policy } from '../../framework/model/definition.ts'
+import { prefixedDefaults } from '../../framework/parameters/defaults.ts'
 import { type Presets, withPresets } from '../../framework/systems/parts/presets.ts'
 import * as balancer from '../balancer/parameters.ts'
 import { presets as balancerPresets } from '../balancer/presets.ts'
@@ -106,7 +107,7 @@ export const prefixed = <T, U = T>(
 /** The keys under `client` as parameters of their service. */
 export const ofClient: Parameters = prefixed('client', clientParameters as Parameters, (parameter) => ({
   ...parameter,
-  ...(parameter.defaultBy && { defaultBy: parameter.defaultBy.map((by) => ({ ...by, name: `client.${by.name}` })) }),
+  ...(parameter.defaultBy && { defaultBy: prefixedDefaults(parameter.defaultBy, 'client.') }),
 }))
 
 // This one depends on keys that a client does not have.

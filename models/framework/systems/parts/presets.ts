@@ -14,6 +14,8 @@ export interface PresetValue {
    * Default: every value is accepted. Not for distributions or lists.
    */
   readonly alternatives?: readonly PlainValue[]
+  /** @internal Another parameter that the preset sets. If that gets another value, this one keeps its ratio to it. */
+  readonly proportionalTo?: string
 }
 
 /** The documented defaults of a product, as parameters of a part. */
@@ -61,7 +63,13 @@ export function withPresets<const P extends Parameters>(parameters: P, presets: 
     }
   const following = Object.entries(parameters).map(([key, parameter]) => {
     if (!values.has(key)) return [key, parameter]
-    const defaultBy = [{ name: 'like', values: values.get(key)! }, ...(parameter.defaultBy ?? [])]
+    const ofPresets = values.get(key)!
+    const multiples = Object.keys(ofPresets).flatMap((name) => {
+      const times = (presets as Presets)[name]!.sets[key]!.proportionalTo
+      if (times === undefined) return []
+      return { name: 'like', values: { [name]: Number(ofPresets[name]) / Number(values.get(times)![name]) }, times }
+    })
+    const defaultBy = [...multiples, { name: 'like', values: ofPresets }, ...(parameter.defaultBy ?? [])]
     return [key, { ...parameter, defaultBy }]
   })
   const doc = 'Preset: the product whose documented defaults apply to the parameters that are not given.'

@@ -2,7 +2,7 @@ import type { ClassShare } from '../../parameters/class-mix.ts'
 import { classNamesOfColumn, namesClassColumn } from '../../parameters/data/class-column.ts'
 import { endpointsOf, type PartOf, type System } from '../../model/description.ts'
 import { callsOf } from '../../model/flat-calls.ts'
-import { defaultOf } from '../../parameters/defaults.ts'
+import { defaultOf, prefixedDefaults } from '../../parameters/defaults.ts'
 import type { Metric } from '../../metrics/metric.ts'
 import { integer, type Parameter, type PlainValue } from '../../parameters/parameter.ts'
 import type { PartKind, Reference } from './part.ts'
@@ -205,7 +205,7 @@ export function parametersOf({ name, given, kind, inherited }: SystemPart): Reco
     return { ...parameter, default: parameter.parse(value), ofKind: parameter.default }
   }
   for (const [key, parameter] of Object.entries(kind.parameters)) {
-    const defaultBy = parameter.defaultBy?.map((by) => ({ ...by, name: `${name}.${by.name}` }))
+    const defaultBy = parameter.defaultBy && prefixedDefaults(parameter.defaultBy, `${name}.`)
     const inherits = parameter.inherits && { inherits: `${name}.${parameter.inherits}` }
     const implied = defaultOf(kind.parameters, key, given)
     const usual: PlainValue = inherits ? parameter.parse(implied) : implied
