@@ -70,6 +70,21 @@ describe('a stated value selects the mode that its model declares', () => {
     expect((await runHere('run', file, 'load=open', ...short)).err).not.toContain('implies')
   })
 
+  it.each([
+    ['model: servers/organisation\nfix: { like: linux }', 'like=linux'],
+    [
+      'system:\n  c: { part: open-clients, calls: r }\n  r: { part: retry, like: envoy, calls: s }\n  s: { part: station, work: 1ms }',
+      'r.like=envoy',
+    ],
+  ])('and the transport that a preset brings, unless it is stated: %s', async (text, cause) => {
+    const on = (keys: string) => study(`${text}\nnetwork: { ${keys} }`)
+    const note = `${cause} implies network.transport=tcp.\n`
+    expect((await runHere('run', on('latency: 1ms'), ...short)).err).toContain(note)
+    const sweeping = ['--out', join(folder.path, cause), '--executor', 'serial', ...short]
+    expect((await runHere('sweep', on('latency: 1ms'), ...sweeping)).err).toContain(note)
+    expect((await runHere('run', on('latency: 1ms, transport: tcp'), ...short)).err).not.toContain('implies')
+  })
+
   it('for the faults of a model that has no delays of its own', async () => {
     const crash = '[{ kind: crash, role: server, at: 30s, for: 22s }]'
     const vary = { 'network.faults': ['none', crash] }
@@ -185,6 +200,16 @@ describe('a value without effect', () => {
     const file = study(`model: rpc/call\n${vary}\nrun: { warmUp: 0s, horizon: 1s, replications: 2 }`)
     const { err } = await runHere('sweep', file, '--out', join(folder.path, 'identical'), '--executor', 'serial')
     expect(err.match(/All levels of .* give identical runs/g)).toEqual(['All levels of clientCpus give identical runs'])
+  })
+
+  it.each([
+    ['part: rate-limiter, like: nginx, nodelay: true', 'burst: 5'],
+    ['part: rate-limiter, like: nginx, delay: 2', 'burst: 5'],
+  ])('is a key that the default of a preset cancels: %s, without %s', async (part, needed) => {
+    const errorOf = async (keys: string) =>
+      (await runHere('run', system('rate: 9/s', `${keys}, calls: db`), ...short)).err
+    expect(await errorOf(part)).toMatch(/^error: .* contradicts like/)
+    expect(await errorOf(`${part}, ${needed}`)).not.toContain('error')
   })
 
   it('is a part that needs keys, unless one key is stated', async () => {

@@ -93,12 +93,18 @@ const selectsNothing = (value: PlainValue | undefined): boolean =>
  */
 export function impliedNotes(model: Model, stated: readonly string[], points: readonly ParameterValues[]): string[] {
   const notes = new Map<string, string>()
+  function note(cause: string, name: string, value: PlainValue): void {
+    const parameter = model.parameters[name]!
+    if (!stated.includes(name) && value !== parameter.default && !notes.has(name))
+      notes.set(name, `${cause} implies ${name}=${parameter.format(value)}.`)
+  }
   for (const name of stated)
-    for (const [other, value] of Object.entries(model.implies?.[name] ?? {})) {
-      const parameter = model.parameters[other]!
-      const isImplied = !stated.includes(other) && value !== parameter.default
-      if (isImplied && !notes.has(other) && points.some((point) => point[other] === value))
-        notes.set(other, `${name} implies ${other}=${parameter.format(value!)}.`)
+    for (const [other, value] of Object.entries(model.implies?.[name] ?? {}))
+      if (points.some((point) => point[other] === value)) note(name, other, value!)
+  for (const [name, { impliedBy }] of Object.entries(model.parameters))
+    for (const point of points) {
+      const cause = impliedBy?.(point)
+      if (cause !== undefined) note(cause, name, point[name]!)
     }
   return [...notes.values()]
 }

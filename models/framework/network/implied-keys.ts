@@ -15,18 +15,26 @@ type Given = Readonly<Record<string, unknown>>
  * @param keys those of its network
  */
 export function withImpliedKeys({ refuses = {} }: NetworkUse, own: Parameters, keys: Parameters): Parameters {
-  const implying = (name: string, value: PlainValue, holds: (given: Given) => boolean): Parameters => {
-    const implied = (given: Given): PlainValue => (holds(given) ? value : keys[name]!.default)
-    return { [name]: { ...keys[name]!, implied } }
+  const implying = (name: string, value: PlainValue, impliedBy: (given: Given) => string | undefined): Parameters => {
+    const implied = (given: Given): PlainValue => (impliedBy(given) === undefined ? keys[name]!.default : value)
+    return { [name]: { ...keys[name]!, implied, impliedBy } }
   }
   // A product brings its transport, be it the preset of the model or that of any part.
   const likes = Object.entries(own).filter(([, { overTcp = [] }]) => overTcp.length > 0)
-  const talksTcp = (given: Given): boolean =>
-    hasNetwork(given) && likes.some(([name, like]) => like.overTcp!.includes(String(given[name] ?? like.default)))
+  function presetOverTcp(given: Given): string | undefined {
+    if (!hasNetwork(given)) return undefined
+    for (const [name, like] of likes) {
+      const preset = String(given[name] ?? like.default)
+      if (like.overTcp!.includes(preset)) return `${name}=${preset}`
+    }
+    return undefined
+  }
+  const equalRoutes = (given: Given): string | undefined =>
+    routesMatter(keys, given) ? 'A topology with equal routes' : undefined
   return {
     ...keys,
-    ...(likes.length > 0 && implying('network.transport', 'tcp', talksTcp)),
-    ...(refuses.routes === undefined && implying('network.routes', 'equal-cost', (given) => routesMatter(keys, given))),
+    ...(likes.length > 0 && implying('network.transport', 'tcp', presetOverTcp)),
+    ...(refuses.routes === undefined && implying('network.routes', 'equal-cost', equalRoutes)),
   }
 }
 
