@@ -54,7 +54,11 @@ export const ownParameters = {
     unlimited: true,
   }),
 
-  timeout: duration('unlimited', 'Time-out of each attempt; the service continues its work.', { above: 0 }),
+  timeout: duration(
+    'unlimited',
+    'Time-out of each attempt or, with like: envoy or istio, of all attempts together. The service continues its work.',
+    { above: 0 },
+  ),
   connectTimeout: duration(
     'unlimited',
     'Time after which a connection to a service that is partitioned, or has crashed silently, counts as refused; with like: nginx, as a time-out.',

@@ -174,7 +174,7 @@ export const presets: Presets<typeof ownParameters> = {
       broken: { value: '503', doc: 'After a reset of the connection to a host, Envoy answers 503.' },
       timeout: {
         value: '15s',
-        doc: 'The timeout of a route is 15 s.',
+        doc: 'The timeout of a route is 15 s, and covers all attempts.',
         source: `${envoyDocs}/faq/configuration/timeouts`,
       },
       countsCallerTimeouts: {
@@ -227,7 +227,7 @@ export const presets: Presets<typeof ownParameters> = {
       'num_retries: 2 with previous_hosts': 'attempts: 3',
     },
     omits:
-      'timeout limits each attempt, whereas the timeout of a route covers all attempts. For that, for back-off and for retry budgets put a retry part in front, and for circuit breakers a bulkhead. Zones, the gradual spill-over between priorities, and ejection by failure percentage are not modelled.',
+      'For a per_try_timeout, back-off and retry budgets put a retry part in front, and for circuit breakers a bulkhead. Zones, the gradual spill-over between priorities, and ejection by failure percentage are not modelled.',
   },
   istio: {
     product: 'Istio sidecar without a DestinationRule',

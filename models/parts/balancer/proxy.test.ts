@@ -54,6 +54,12 @@ const nginx = { like: 'nginx' }
 const haproxy = { like: 'haproxy' }
 
 describe('failover', () => {
+  it('of Envoy ends with the time-out of the route, which covers all attempts', () => {
+    const { calls, ends } = run({ like: 'envoy', attempts: 3 }, [takes(99), well, well], [0])
+    expect(calls).toBe('a@0')
+    expect(ends).toEqual([[15, 'timed-out']])
+  })
+
   it('of nginx tries each server once, and then finds no live upstreams', () => {
     const { calls, ends } = run(nginx, [broken, broken, broken], [0, 9])
     expect(calls).toBe('a@0 b@0 c@0')

@@ -38,6 +38,8 @@ export class Proxy implements CallContext {
   /** A connect time-out, which nginx counts as a time-out, and the other products as a refused connection. */
   private readonly unreached: Failure
   private readonly full: Failure
+  /** Whether `timeout` covers all attempts of a job, as that of a route does in Envoy. */
+  private readonly timesWholeJob: boolean
   private isRetired = false
   /** Jobs that it is forwarding. */
   private jobs = 0
@@ -51,6 +53,7 @@ export class Proxy implements CallContext {
     this.late = failure(name, 'timed-out')
     this.down = failure(name, 'down')
     this.unreached = 'like' in p && p.like === 'nginx' ? failure(name, 'timed-out') : this.down
+    this.timesWholeJob = p.timeoutCoversConnect && 'like' in p && (p.like === 'envoy' || p.like === 'istio')
     this.full = failure(name, 'refused')
     this.detector = detectorOf(sim, p, rotation, seen)
     this.connections = new Connections(sim, p, rotation, this.detector, seen)
@@ -66,6 +69,7 @@ export class Proxy implements CallContext {
     const { p, seen, connections } = this
     const proxied: ProxiedJob = { job, failed: [], server: undefined, turn: undefined, since: 0, exchange: undefined }
     const { failed } = proxied
+    const end = this.timesWholeJob ? this.sim.deadline(p.timeout) : Infinity
     let outcome: Outcome
     let isCalling = false
     seen.arrived.increment()
@@ -90,17 +94,19 @@ export class Proxy implements CallContext {
         if (failed.length > 0) seen.repeated.increment()
         proxied.since = this.sim.now
         proxied.exchange = server.channel?.exchange()
-        if (this.waitsToConnect(proxied, server) && !(yield* this.connect(proxied, server))) outcome = this.unreached
+        if (this.waitsToConnect(proxied, server, end) && !(yield* this.connect(proxied, server)))
+          outcome = this.unreached
         else {
           isCalling = true
-          outcome = yield* this.send(proxied, server)
+          outcome = yield* this.send(proxied, server, end)
           isCalling = false
         }
         this.settle(proxied, outcome && asSeen(outcome, server))
         if (outcome === undefined) return undefined
         if (outcome === this.full) return this.answer(this.reject(true, undefined))
         failed.push(server)
-        if (!this.triesAgain(job, asSeen(outcome, server), failed.length)) return this.answer(outcome)
+        if (this.sim.now >= end || !this.triesAgain(job, asSeen(outcome, server), failed.length))
+          return this.answer(outcome)
       }
     } finally {
       // A user's policy may count its open calls, so it hears of a cancelled one too.
@@ -157,16 +163,21 @@ export class Proxy implements CallContext {
   }
 
   /** Whether the server does not answer a SYN, and the balancer has a time-out of its own for that. */
-  private waitsToConnect({ job }: ProxiedJob, { service }: Server): boolean {
+  private waitsToConnect({ job }: ProxiedJob, { service }: Server, end: number): boolean {
     const { connectTimeout, timeout, timeoutCoversConnect } = this.p
-    return connectTimeout < (timeoutCoversConnect ? timeout : Infinity) && FaultGate.isUnreachable(service, job.host)
+    const left = timeoutCoversConnect ? Math.min(timeout, end - this.sim.now) : Infinity
+    return connectTimeout < left && FaultGate.isUnreachable(service, job.host)
   }
 
-  /** Makes the call of an attempt. */
-  private send(proxied: ProxiedJob, server: Server): ProcessBody<Outcome> {
+  /**
+   * Makes the call of an attempt.
+   * @param end when the time of the whole job is up, s
+   */
+  private send(proxied: ProxiedJob, server: Server, end: number): ProcessBody<Outcome> {
     const { sim, p } = this
     const { job, exchange } = proxied
-    const deadline = sim.deadline(p.timeout - (p.timeoutCoversConnect ? sim.now - proxied.since : 0))
+    const ofAttempt = p.timeout - (p.timeoutCoversConnect ? sim.now - proxied.since : 0)
+    const deadline = this.timesWholeJob ? Math.max(sim.now, end) : sim.deadline(ofAttempt)
     const service = exchange === undefined ? server.service : this.carrying(exchange, server, job)
     const call = new ServerCall(this, service, job, deadline, proxied.failed.length)
     if (isWatchable(job)) call.follow(job, this.onCallerTimeOut.bind(this, proxied))
