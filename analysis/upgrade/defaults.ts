@@ -5,11 +5,24 @@ import type { Values } from './changes.ts'
 /** By parameter, the default that is now `auto`. */
 const beforeAuto: Values = { 'network.queue': 100, transferUnit: 'piece', bandwidth: 'uplink-share' }
 
-/** By model, the defaults up to release 2.0 that have changed since. Times are in seconds. */
+/** By model, the defaults of release 2.0 that have changed since, or that now follow another value. */
 const ofRelease2: Readonly<Record<string, Values>> = {
-  'rpc/retries': { backoffCap: 1 },
-  'rpc/optimistic-update': { backoffCap: 2 },
+  'p2p/bittorrent': {
+    blocksPerPiece: 16,
+    // These follow `client`.
+    transferUnit: 'auto',
+    strictPriority: true,
+    pipeline: 5,
+    regularSlots: 4,
+    chokeInterval: 10,
+    optimisticRounds: 3,
+    trackerList: 50,
+    maxNeighbours: 80,
+    seedChoking: 'fastest',
+  },
   'p2p/chord': { walkBack: 'without a network' },
+  'rpc/optimistic-update': { backoffCap: 2 },
+  'rpc/retries': { backoffCap: 1 },
 }
 
 /** By parameter, the default of release 2.0 that other values now override, as `like: linux` does. */

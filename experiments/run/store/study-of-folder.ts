@@ -8,6 +8,7 @@ import { withStoredIds } from './stored-ids.ts'
 import { pointsOf } from '../../study/design/plan.ts'
 import { contentsOf, filesOf, valueForm } from '../../../models/framework/parameters/data/input-texts.ts'
 import { withoutEffect } from '../../../models/framework/parameters/dependencies.ts'
+import { atFirstDetail } from '../../../models/framework/model/detail.ts'
 import { formerWindowKeys, withFormerDefaults } from '../../../analysis/upgrade/defaults.ts'
 import { hiddenAsIn, isHidden } from '../../inputs/hidden-values.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
@@ -179,9 +180,10 @@ export function editsSince(asked: Study, folder: string, withCode: boolean): str
 function changedValues(asked: Study, folder: string, { design, study: stored }: Manifest, isPacked: boolean): string[] {
   const { fixed = {}, points: count } = design
   const study = withStoredIds(asked, folder)
-  const asStored = study.points.map((point) =>
-    withFormerDefaults(point, { asked: asked.description, stored }, fixed, isPacked, withoutEffect(study.model, point)),
-  )
+  const asStored = study.points.map((point) => {
+    const ineffective = withoutEffect(study.model, atFirstDetail(study.model, point))
+    return withFormerDefaults(point, { asked: asked.description, stored }, fixed, isPacked, ineffective)
+  })
   const points = pointsOf({ description: { added: { ...study.description.added, ...stored.added } }, points: asStored })
   const known = new Set(points.map(({ id }) => id))
   if (readSummary(join(folder, 'summary.csv')).every(({ point }) => known.has(point)))

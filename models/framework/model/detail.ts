@@ -5,8 +5,9 @@
  */
 import { type Detail, type Refinement, refinementText, type Remark, valuesOf } from '../metrics/remark.ts'
 import { canBeTooCoarse } from '../network/stated.ts'
+import type { ParameterValues } from '../parameters/parameter.ts'
 import type { Model } from './declaration.ts'
-import { type Resolution, resolveAgain } from './resolve.ts'
+import { type Resolution, resolveAgain, resolvedPoint } from './resolve.ts'
 import type { RunOfStudy } from './run.ts'
 
 /** For each parameter, the finest value in any of the details. The choices of a parameter go from coarse to fine. */
@@ -29,6 +30,14 @@ export function detailAt(model: Model, p: Resolution['resolved'], asked: Detail 
     model,
     chosen.flatMap(([name, needed]) => [needed && { [name]: needed }, asked[name] && { [name]: asked[name] }]),
   )
+}
+
+/** A design point with the level at which its runs begin in place of each `auto`. The coarsest choice follows `auto`. */
+export function atFirstDetail(model: Model, point: ParameterValues): ParameterValues {
+  const levels = Object.entries(model.chooses?.(resolvedPoint(model, point)) ?? {})
+    .filter(([name]) => point[name] === 'auto')
+    .map(([name, needed]) => [name, needed?.value ?? model.parameters[name]!.choices[1]!])
+  return { ...point, ...Object.fromEntries(levels) }
 }
 
 /** The parameters of a run, with its detail in place of `auto`. */

@@ -1,6 +1,7 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import type { ModelNetwork } from '../../framework/model/definition.ts'
 import { enlarge } from '../../algorithms/overlay/growing.ts'
+import { bitsOfBlock } from './block-sizes.ts'
 import { twin } from './connections.ts'
 import type { Orders } from './orders.ts'
 import type { Picker } from './picker.ts'
@@ -36,7 +37,6 @@ export function blockOrders(
   let waiting = new Float64Array(0)
   const actions: (() => void)[] = []
   const blocks = new Blocks(peers, pieces, rules.blocksPerPiece, rules.maxUploaders)
-  const blockBits = rules.pieceBits / rules.blocksPerPiece
   /** The bits that a receiver has of a block that is not in flight, by `partKey`. */
   const parts = new Map<number, number>()
   connections.follow((capacity) => {
@@ -177,7 +177,7 @@ export function blockOrders(
     waiting[half] = -1
     if (transfers.piece[half]! < 0) return
     const missing = transfers.stop(half)
-    if (!arrived) wasted(blockBits - missing)
+    if (!arrived) wasted(bitsOfBlock(rules, queue[half * rules.pipeline]!) - missing)
   }
 
   function keepPart(half: number): void {
@@ -186,14 +186,14 @@ export function blockOrders(
     const block = queue[half * rules.pipeline]!
     // In the end-game there may be a part from another uploader.
     wasted(takePart(receiver, block))
-    parts.set(partKey(receiver, block), blockBits - transfers.stop(half))
+    parts.set(partKey(receiver, block), bitsOfBlock(rules, block) - transfers.stop(half))
   }
 
   /** What is missing of the oldest request of a half, bit. */
   function bitsToSend(half: number): number {
-    return parts.size === 0
-      ? blockBits
-      : blockBits - takePart(connections.receiverOf(half), queue[half * rules.pipeline]!)
+    const block = queue[half * rules.pipeline]!
+    const bits = bitsOfBlock(rules, block)
+    return parts.size === 0 ? bits : bits - takePart(connections.receiverOf(half), block)
   }
 
   function takePart(receiver: number, block: number): number {
@@ -242,6 +242,8 @@ export class Blocks {
   private readonly arrived: number
   /** Blocks of a begun piece that are neither requested nor received, `peer * pieces + piece`. */
   private left = new Uint16Array(0)
+  /** No such block of the piece lies before this place, so that a large piece is not searched from its start. */
+  private searchFrom = new Uint16Array(0)
 
   /** @param maxUploaders maximum number of outstanding requests for one block */
   constructor(peers: Peers, pieces: Pieces, perPiece: number, maxUploaders: number) {
@@ -253,6 +255,7 @@ export class Blocks {
       this.asked = enlarge(this.asked, capacity * pieces.count * perPiece)
       this.fromSeeds = enlarge(this.fromSeeds, capacity * pieces.words)
       this.left = enlarge(this.left, capacity * pieces.count)
+      this.searchFrom = enlarge(this.searchFrom, capacity * pieces.count)
     })
   }
 
@@ -265,13 +268,15 @@ export class Blocks {
       this.fromSeeds[word]! &= ~bitOf(piece)
       asked.fill(0, at * perPiece, (at + 1) * perPiece)
       this.left[at] = perPiece
+      this.searchFrom[at] = 0
       pieces.missing.set(at, perPiece)
       pieces.begin(peer, piece)
     }
     if (isOfSeed) this.fromSeeds[word]! |= bitOf(piece)
-    let place = 0
+    let place = this.searchFrom[at]!
     while (asked[at * perPiece + place]! !== 0) place++
     asked[at * perPiece + place] = 1
+    this.searchFrom[at] = place + 1
     if (--this.left[at]! === 0) pieces.askedWhole(peer, piece)
     return piece * perPiece + place
   }
@@ -302,7 +307,9 @@ export class Blocks {
     const { pieces, perPiece } = this
     const piece = Math.floor(block / perPiece)
     const at = peer * pieces.count + piece
-    if (--this.asked[at * perPiece + (block % perPiece)]! > 0) return false
+    const place = block % perPiece
+    if (--this.asked[at * perPiece + place]! > 0) return false
+    this.searchFrom[at] = Math.min(this.searchFrom[at]!, place)
     const left = ++this.left[at]!
     if (left === 1) pieces.askedInPart(peer, piece)
     // No block of the piece has arrived or is outstanding, so it loses its priority.

@@ -26,13 +26,16 @@ it.each([
   { leechers: 20, pieces: 20, seedUpload: '20Mbps' },
   { roundTrip: '50ms' },
   { pipeline: 2 },
-  { client: 'libtorrent' },
+  { blocksPerPiece: 2 },
+  { client: 'libtorrent', transferUnit: 'auto' },
 ])('auto chooses blocks with %j', (swarm) => {
   expect(chosen(swarm)).toMatchObject({ transferUnit: 'block' })
 })
 
 it.each([
   {},
+  // As in the stored runs of 2.0.0.
+  { blocksPerPiece: 16 },
   { ...fast, 'network.latency': '1ms' },
   { ...thin, transferUnit: 'piece' },
   { ...idle, bandwidth: 'uplink-share' },

@@ -4,12 +4,13 @@
  */
 import { Simulation } from '../../../engine/index.ts'
 import { largest, smallest } from '../../framework/values/extremes.ts'
+import { blockSizesOf } from './block-sizes.ts'
 import { leastStay, meanUpload, seedTime } from './pace.ts'
-import { type BitTorrent, isCrowd, parameters, typicalUpload } from './parameters.ts'
+import { type BitTorrent, isCrowd, mostBlocksPerPiece, parameters, typicalUpload } from './parameters.ts'
 
 /** From these shares on a simplification changes times by about a tenth. They were found by comparing random swarms. */
 const noticeable = {
-  /** A round trip, of the time of a piece. */
+  /** The wait for requests, of the time in which a connection sends a piece or a full pipeline. */
   roundTrip: 0.1,
   /** The time of a piece from the slowest uplink, of a download. */
   pieceTime: 0.2,
@@ -22,6 +23,10 @@ const thin = 0.5
 const slowSeeds = 1 / 3
 /** The size of the sample that stands for a distribution of uplinks. */
 const sampledUplinks = 1000
+/** The most blocks of 16 KiB that the peers of a swarm may need in all. Each takes an event and a byte of memory. */
+const mostBlocks = 100_000_000
+/** Stored runs up to release 2.0 have this `blocksPerPiece` even if they sent whole pieces, and must repeat. */
+const storedBlocksPerPiece = 16
 
 /** @param roundTrip gives that of the network, s */
 export function detailOf(
@@ -40,7 +45,8 @@ export function detailOf(
 /** Whether the parameters themselves ask for blocks. */
 const describesBlocks = (p: BitTorrent): boolean =>
   p.client === 'libtorrent' ||
-  (['blocksPerPiece', 'pipeline', 'roundTrip', 'endGame'] as const).some((name) => p[name] !== parameters[name].default)
+  (p.blocksPerPiece !== undefined && p.blocksPerPiece !== storedBlocksPerPiece) ||
+  (['pipeline', 'roundTrip', 'endGame'] as const).some((name) => p[name] !== parameters[name].default)
 
 function whyBlocks(p: BitTorrent, roundTrip: number): string | undefined {
   if (describesBlocks(p)) return 'The study has settings that apply only to blocks.'
@@ -48,6 +54,18 @@ function whyBlocks(p: BitTorrent, roundTrip: number): string | undefined {
   return waitsForPieces(p)
     ? 'Leechers would wait long for a whole piece from one neighbour, and real clients fetch its blocks elsewhere.'
     : undefined
+}
+
+/** The refusal of a run whose blocks of 16 KiB would take too much time or memory. */
+export function tooManyBlocks(p: BitTorrent): string | undefined {
+  if (p.transferUnit !== 'block' || p.blocksPerPiece !== undefined) return undefined
+  const { blocksPerPiece } = blockSizesOf(p)
+  if (blocksPerPiece > mostBlocksPerPiece)
+    return `pieces is ${p.pieces}, so a piece has ${blocksPerPiece} blocks of 16 KiB: expected at most ${mostBlocksPerPiece}. Raise pieces.`
+  const peers = Math.ceil(p.initialSeeds + p.oneClub + crowdOf(p))
+  const blocks = p.pieces * blocksPerPiece
+  if (peers * blocks <= mostBlocks) return undefined
+  return `fileSize gives ${blocks} blocks of 16 KiB for each of ${peers} peers: expected at most ${mostBlocks} in all. Use a smaller file or swarm, or state a coarser unit: blocksPerPiece, with a pipeline of as many bytes, or transferUnit=piece, which ignores latency.`
 }
 
 const slotsOf = (p: BitTorrent): number => p.regularSlots + p.optimisticSlots
@@ -68,12 +86,15 @@ const classesOf = (p: BitTorrent): { share: number; up: number; down: number }[]
     { share: 1 - p.slowShare - p.fastShare, up: typicalUpload(p), down: p.download },
   ].filter(({ share }) => share > 0)
 
-/** Whether a round trip adds noticeably to the time of a piece on the fastest connection. */
+/** Whether round trips noticeably slow the fastest connection: at its start, or because its pipeline runs empty. */
 function waitsForRequests(p: BitTorrent, roundTrip: number): boolean {
   const classes = classesOf(p)
   const offer = largest([offerOfSeed(p), ...classes.map(({ up }) => up / slotsOf(p))])
   const rate = Math.min(offer, largest(classes.map(({ down }) => down)))
-  return roundTrip > (noticeable.roundTrip * 8 * p.fileSize) / p.pieces / rate
+  const pieceTime = (8 * p.fileSize) / p.pieces / rate
+  const blockTime = pieceTime / blockSizesOf(p).blocksPerPiece
+  const stall = roundTrip - (p.pipeline - 1) * blockTime
+  return roundTrip > noticeable.roundTrip * pieceTime || stall > noticeable.roundTrip * p.pipeline * blockTime
 }
 
 /**

@@ -14,6 +14,7 @@
  * 3. neighbourhood.ts: the tracker, and when connections open and close.
  * 4. swarm.ts: the events that apply these rules. services.ts starts and ends uploads, and orders.ts describes their
  *    requests: for whole pieces (`pieceOrders` in swarm.ts), or for blocks with an end-game (block-orders.ts).
+ *    block-sizes.ts divides a piece into blocks.
  * 5. peers.ts, connections.ts, pieces.ts and transfers.ts: the state (tables.ts), in typed arrays indexed by peer or by
  *    `half`, which is one direction of a connection.
  * 6. last-mile.ts, shared-links.ts and max-min-transfers.ts: three ways to share bandwidth among the transfers.
@@ -34,7 +35,7 @@ import { policiesOf } from '../../framework/parameters/mix.ts'
 import { defineModel, type Metrics } from '../../framework/model/definition.ts'
 import { spectatorOf } from '../../framework/model/spectator.ts'
 import { canBeNegative } from '../../framework/values/durations.ts'
-import { detailOf } from './detail.ts'
+import { detailOf, tooManyBlocks } from './detail.ts'
 import { followFaults } from './faults.ts'
 import { openLedger } from './ledger.ts'
 import { LibtorrentSwarm } from './libtorrent/swarm.ts'
@@ -192,10 +193,6 @@ const networkUse = {
   },
 } as const
 
-/** The size of a block in libtorrent, bytes. */
-const libtorrentBlockSize = 16_384
-/** A `blocksPerPiece` that differs from libtorrent's by more than this fraction gets a warning. */
-const blockCountTolerance = 0.2
 /** A faster uplink gets a warning about libtorrent's rate limiter, bit/s. */
 const fastestLimitedUplink = 100e6
 
@@ -274,7 +271,7 @@ export default defineModel({
       return `client is libtorrent, which has no ${unsupported}: change that setting, or set client=mainline.`
     if (p.roundTrip >= p.chokeInterval && p.distribution === 'swarm')
       return `roundTrip is ${p.roundTrip} s and chokeInterval ${p.chokeInterval} s: expected a shorter round trip, or nothing arrives before the next choke.`
-    return undefined
+    return tooManyBlocks(p)
   },
   build(sim, p, network) {
     const rules = rulesOf(p)
@@ -345,7 +342,6 @@ function mainlineOnlySetting(p: BitTorrent): string | undefined {
 /** Warnings where the model is known to differ from the real libtorrent. */
 function differencesFromLibtorrent(p: BitTorrent): Remark[] {
   if (p.client !== 'libtorrent' || p.distribution !== 'swarm') return []
-  const blocks = Math.max(1, Math.round(p.fileSize / p.pieces / libtorrentBlockSize))
   const texts = {
     client:
       hasUnequalPeers(p) &&
@@ -358,9 +354,6 @@ function differencesFromLibtorrent(p: BitTorrent): Remark[] {
       'The uplinks represent the rate limiter of libtorrent, whose ticks can hold a connection far below a limit of over 100 Mbit/s. For fast links, set client=mainline.',
     chokeInterval:
       !Number.isInteger(p.chokeInterval) && 'libtorrent counts whole seconds, so chokeInterval is rounded up.',
-    blocksPerPiece:
-      Math.abs(p.blocksPerPiece / blocks - 1) > blockCountTolerance &&
-      `The blocks of libtorrent have 16 KiB: set blocksPerPiece to ${blocks}.`,
   }
   return Object.entries(texts).flatMap(([subject, text]) => (text ? [{ kind: 'ineffective', subject, text }] : []))
 }

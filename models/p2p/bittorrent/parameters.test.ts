@@ -20,6 +20,11 @@ testCombinations(model, {
   ],
 })
 
+it('client: libtorrent has the defaults of like: libtorrent', () => {
+  const valuesWith = (given: Record<string, string>) => resolveParameters(model, given).values
+  expect(valuesWith({ client: 'libtorrent' })).toEqual({ ...valuesWith({ like: 'libtorrent' }), like: 'none' })
+})
+
 it('shows no closed form of a server whose blocks wait for round trips', () => {
   const server = { distribution: 'client-server', transferUnit: 'block' }
   const formAt = (roundTrip: number) =>

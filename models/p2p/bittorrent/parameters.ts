@@ -14,13 +14,18 @@ import {
   type Resolved,
   share,
 } from '../../framework/model/definition.ts'
+import type { Parameters } from '../../framework/parameters/parameter.ts'
 import { orMix } from '../../framework/parameters/mix.ts'
 import { choking } from '../../framework/policies/choking.ts'
 import { pieceSelection } from '../../framework/policies/piece-selection.ts'
 import { withPresets } from '../../framework/systems/parts/presets.ts'
+import { blockSizesOf } from './block-sizes.ts'
 import { presets } from './presets.ts'
 import { mostNeighbours, neighbours } from '../../framework/policies/neighbours.ts'
 import { orPattern } from '../../framework/parameters/widened.ts'
+
+/** The tables count the blocks of a piece in 16 bits. */
+export const mostBlocksPerPiece = 65_535
 
 /** The file, the leechers, their links, and the rules of the protocol. */
 const ownParameters = {
@@ -91,7 +96,15 @@ const ownParameters = {
     ['auto', 'piece', 'block'],
     'Unit of transfer: a whole piece from one neighbour, or a block, so that several neighbours can send parts of a piece; auto: blocks where latency or slow uplinks make them matter.',
   ),
-  blocksPerPiece: count(16, 'blocks', 'Number of blocks per piece, unless transferUnit = piece.', { max: 65_535 }),
+  blocksPerPiece: orWord(
+    'auto',
+    count(
+      16,
+      'blocks',
+      'Number of equal blocks per piece, unless transferUnit = piece; auto: blocks of 16 KiB, as in real clients.',
+      { max: mostBlocksPerPiece },
+    ),
+  ),
   pipeline: count(
     5,
     'requests',
@@ -155,7 +168,7 @@ const ownParameters = {
   ),
   client: choice(
     ['mainline', 'libtorrent'],
-    "Which client the peers behave like: Cohen's original client, or libtorrent, which is simulated message by message and so takes about 20 times as long to run.",
+    "Which client the peers behave like: Cohen's original client, or libtorrent with the defaults of its preset, which is simulated message by message and so takes about 20 times as long to run.",
   ),
   exactShares: boolean(
     'Whether each class and each choking policy gets exactly its share of a flash crowd, assigned in random order.',
@@ -178,7 +191,17 @@ const ownParameters = {
   ),
 }
 
-export const parameters = withPresets(ownParameters, presets)
+/** The client libtorrent has the defaults of the preset libtorrent, so that those of Mainline do not limit it. */
+function withDefaultsOfClient<P extends Parameters>(all: P): P {
+  const following = Object.entries(all).flatMap(([name, parameter]) => {
+    const [byPreset] = parameter.defaultBy ?? []
+    if (byPreset === undefined || name === 'client') return []
+    return [[name, { ...parameter, defaultBy: [byPreset, { ...byPreset, name: 'client' }] }]]
+  })
+  return { ...all, ...Object.fromEntries(following) }
+}
+
+export const parameters = withDefaultsOfClient(withPresets(ownParameters, presets))
 
 export type BitTorrent = Resolved<typeof parameters>
 
@@ -253,6 +276,7 @@ export function rulesOf(p: BitTorrent) {
     fileBits,
     // Not first: V8 would give the rules of each run a hidden class of their own, and reading them would get slow.
     ...p,
+    ...blockSizesOf(p),
     pieceBits,
     endGame: p.transferUnit === 'block' && p.endGame,
     /** Maximum that a leecher sends a neighbour beyond what it has received from it, bit; Infinity: no limit. */

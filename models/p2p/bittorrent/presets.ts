@@ -7,7 +7,7 @@ export const presets = {
     source: 'https://github.com/arvidn/libtorrent/blob/v2.0.8/src/settings_pack.cpp',
     runAgainst: 'libtorrent 2.0',
     sets: {
-      transferUnit: { value: 'block', doc: 'Peers request blocks of 16 KiB; give blocksPerPiece to match.' },
+      transferUnit: { value: 'block', doc: 'Peers request blocks of 16 KiB.' },
       client: {
         value: 'libtorrent',
         doc: 'The messages, the rate limiter, the choker and the piece picker follow its source.',
@@ -22,7 +22,6 @@ export const presets = {
       seedChoking: { value: 'round-robin', doc: 'seed_choking_algorithm is round_robin.' },
     },
     options: {
-      'pieces of 1 MiB': 'blocksPerPiece: 64',
       'unchoke_slots_limit 20': 'regularSlots: 16, optimisticSlots: 4',
       'seed_choking_algorithm fastest_upload': 'seedChoking: fastest',
       sequential_download: 'pieceSelection: in-order',

@@ -18,7 +18,6 @@ const LEAST_GROWTH = 5000
 export function makeDownloads(context: Context, wire: Wire, observer: Observer) {
   const { sim, peers, pieces, rules } = context
   const blocks = new Blocks(peers, pieces, rules.blocksPerPiece, rules.maxUploaders)
-  const blockBits = rules.pieceBits / rules.blocksPerPiece
   const userPicker = ownPicker(sim, { ...context, transfers: wire.transfers }, rules)
   const reserve = makePicker(context, blocks, userPicker)
   const depthOf = (link: Link): number => (link.isExhausted ? 1 : Math.min(link.depth, rules.pipeline))
@@ -84,9 +83,9 @@ export function makeDownloads(context: Context, wire: Wire, observer: Observer) 
     const { session } = link
     const times = blocks.timesAsked(session.peer, block)
     remove(link.outstanding, block)
-    link.arrivals++
+    link.arrivedBytes += wire.bytesOf(block)
     if (link.isInSlowStart) link.depth++
-    if (times === 0) observer.wasted(blockBits)
+    if (times === 0) observer.wasted(wire.bitsOf(wire.bytesOf(block)))
     else if (blocks.arrive(session.peer, block)) gain(session, Math.floor(block / blocks.perPiece))
     if (times > 1) for (const other of session.links) cancel(other, block)
     request(link)
@@ -123,7 +122,7 @@ export function makeDownloads(context: Context, wire: Wire, observer: Observer) 
       link.isInSlowStart = false
     wire.measure(link)
     if (link.isInSlowStart) return
-    link.depth = Math.max(LEAST_DEPTH, Math.floor((QUEUE_TIME * 8 * link.receiveRate) / blockBits))
+    link.depth = Math.max(LEAST_DEPTH, Math.floor((QUEUE_TIME * 8 * link.receiveRate) / rules.blockBits))
   }
 
   function close(link: Link): void {

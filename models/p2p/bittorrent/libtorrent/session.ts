@@ -118,8 +118,8 @@ export class Link {
   isExhausted = false
   requestedAt = 0
   lastPiece = -1
-  /** The number of blocks that have arrived. */
-  arrivals = 0
+  /** The length of the blocks that have arrived whole, with their headers. */
+  arrivedBytes = 0
 
   constructor(session: Session, half: number, words: number) {
     this.session = session

@@ -1,5 +1,6 @@
 import type { ModelNetwork } from '../../../framework/model/definition.ts'
 import { clear } from '../../../algorithms/overlay/growing.ts'
+import { bitsOfBlock } from '../block-sizes.ts'
 import { Peers } from '../peers.ts'
 import { makeTransfers, type Observer } from '../swarm.ts'
 import { type Context, type Link, type Message, messageBytes, remove, type Session } from './session.ts'
@@ -27,8 +28,9 @@ export function makeWire(
   receive: (link: Link, message: Message) => void,
   network?: ModelNetwork,
 ) {
-  const blockBits = rules.pieceBits / rules.blocksPerPiece
-  const blockBytes = Math.ceil(blockBits / 8) + messageBytes.block
+  const lastBlock = rules.blocksPerPiece - 1
+  const meanBlockBits = rules.pieceBits / rules.blocksPerPiece
+  const meanBlockBytes = (lastBlock * bytesOf(0) + bytesOf(lastBlock)) / rules.blocksPerPiece
   /** The peers as the transfers see them, with the same ids. */
   const ports = new Peers()
   /** By half: the link that writes on it. */
@@ -72,10 +74,12 @@ export function makeWire(
   function fill(link: Link): void {
     if (link.requests.length === 0 && link.buffered === 0) return
     const watermark = Math.min(Math.max(LOW_WATERMARK, link.twin.receivedLastSecond / 2), HIGH_WATERMARK)
-    const count = Math.min(link.requests.length, Math.ceil((watermark - link.buffered) / blockBytes))
+    let count = 0
+    let bytes = 0
+    while (count < link.requests.length && link.buffered + bytes < watermark) bytes += bytesOf(link.requests[count++]!)
     // While the disk reads them, what is left in the buffer asks for their quota.
-    if (link.buffered > 0) askLimiter(link, Math.max(link.buffered, count * (blockBytes - messageBytes.block)))
-    for (let i = 0; i < count; i++) send(link, 'block', link.requests.shift(), blockBytes)
+    if (link.buffered > 0) askLimiter(link, Math.max(link.buffered, bytes - count * messageBytes.block))
+    for (const block of link.requests.splice(0, count)) send(link, 'block', block, bytesOf(block))
   }
 
   function touch(link: Link): void {
@@ -210,16 +214,21 @@ export function makeWire(
     const { half, session } = link
     if (remove(session.waiting, link)) session.tokens += link.collected
     if (link.writing > 0) transfers.stop(half)
-    observer.wasted(Math.max(0, Math.round(transfers.sentSoFar(half) - link.twin.arrivals * blockBits)))
+    observer.wasted(Math.max(0, Math.round(transfers.sentSoFar(half) - bitsOf(link.twin.arrivedBytes))))
     transfers.reset(half)
   }
 
-  /** The payload in so many bytes of block messages, bit. */
-  function bitsOf(bytes: number): number {
-    return (bytes / blockBytes) * blockBits
+  /** The length of the message that carries a block, bytes. */
+  function bytesOf(block: number): number {
+    return Math.ceil(bitsOfBlock(rules, block) / 8) + messageBytes.block
   }
 
-  return { transfers, join, send, fill, flush, tick, measure, close, bitsOf }
+  /** The payload in so many bytes of block messages, bit. Headers count as spread evenly over a piece. */
+  function bitsOf(bytes: number): number {
+    return (bytes / meanBlockBytes) * meanBlockBits
+  }
+
+  return { transfers, join, send, fill, flush, tick, measure, close, bytesOf, bitsOf }
 }
 
 export type Wire = ReturnType<typeof makeWire>
