@@ -118,6 +118,7 @@ describe('a value without effect', () => {
     ['fix: { load: closed }\nvary: { arrivalRate: [300/s, 100/s] }', /:3:9: "arrivalRate" has no effect while load is/],
     ['fix: { clients: 8, arrivalRate: 100/s }', /"arrivalRate" needs load = open, and "clients" needs load = closed/],
     ['fix: { arrivalRate: 10/s }\nvary: { creation: [0, 5ms, 50ms] }', /"creation" has no effect while keepAlive is/],
+    ['fix: { like: java, coreThreads: 4, keepAlive: 1s }', /"keepAlive" has no effect while queueLimit is unlimited/],
     ['fix: { preemptionCost: 1ms }', /"preemptionCost" has no effect while quantum is unlimited/],
   ])('is refused before any run: %s', async (keys, message) => {
     const file = ofPool(keys)

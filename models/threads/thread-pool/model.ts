@@ -58,7 +58,8 @@ export default defineModel({
     preemptionCost: { quantum: { not: 'unlimited' } },
     creation: [{ keepAlive: { not: 'unlimited' } }, { growth: 'queue-first' }, { sizing: { not: 'fixed' } }],
     keepAlive: [
-      { coreThreads: { not: 'unlimited' } },
+      { coreThreads: { not: 'unlimited' }, queueLimit: { not: 'unlimited' } },
+      { coreThreads: 0 },
       { coreTimeOut: true },
       { growth: 'on-demand' },
       { sizing: { not: 'fixed' } },
