@@ -287,9 +287,11 @@ export class Choker extends Slots {
     this.giveSlots(peer, usual)
     const offered = this.offer(peer, true)
     const chosen = usual === 0 ? [] : this.ownChoice(own, offered, peer)
+    const checksSnubbing = peers.role[peer] === Role.leecher && rules.snubAfter < Infinity
     for (let i = 0; i < chosen.length; i++) {
+      const isRegular = i < rules.regularSlots && !(checksSnubbing && this.isSnubbing(chosen[i]!))
       this.chosen[i] = chosen[i]!
-      this.chosenSlots[i] = i < rules.regularSlots ? Slot.regular : Slot.optimistic
+      this.chosenSlots[i] = isRegular ? Slot.regular : Slot.optimistic
     }
     if (!this.hasNoSlots(peer))
       this.giveSlots(peer, chosen.length < offered.length ? chosen.length : Math.max(chosen.length, usual))

@@ -4,8 +4,8 @@ import { simulate } from '../../framework/index.ts'
 import model from './model.ts'
 
 const swarm = { leechers: 12, pieces: 40, fileSize: '10MB', fastShare: 0.3, afterDownload: 'stay' } as const
-const run = (parameters: object) =>
-  simulate(model, { parameters: { ...swarm, ...parameters }, seed: 'plain', replication: 0, warmUp: 0, horizon: 1500 })
+const run = (parameters: object, replication = 0) =>
+  simulate(model, { parameters: { ...swarm, ...parameters }, seed: 'plain', replication, warmUp: 0, horizon: 1500 })
     .responses
 
 describe.each([{}, { transferUnit: 'block' }, { snubAfter: 30, freeRiderShare: 0.2 }])('with %j', (setting) => {
@@ -23,6 +23,14 @@ describe.each([{}, { transferUnit: 'block' }, { snubAfter: 30, freeRiderShare: 0
     expect(run({ ...given, [parameter]: plain })).toMatchObject(run({ ...given, [parameter]: name }))
   })
 })
+
+it.each([1, 2, 3, 4])(
+  'a neighbour that snubs gets no regular slot from the plain form either, in run %i',
+  (replication) => {
+    const given = { snubAfter: 30, freeRiderShare: 0.2, transferUnit: 'piece' }
+    expect(run({ ...given, leecherChoking: choking.builtIn.rate }, replication)).toMatchObject(run(given, replication))
+  },
+)
 
 it('is not changed by what a picker does to its candidates', () => {
   const careless = definePolicy(pieceSelection, (candidates) => candidates.splice(0)[0]!)
