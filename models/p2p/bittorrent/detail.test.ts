@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { simulate } from '../../framework/index.ts'
 import { valuesOf } from '../../framework/metrics/remark.ts'
+import { atFirstDetail } from '../../framework/model/detail.ts'
 import model from './model.ts'
 
 const run = (parameters: object, horizon = 1e5) => simulate(model, { parameters: { ...parameters }, horizon })
@@ -40,3 +41,8 @@ it.each([
   { ...thin, transferUnit: 'piece' },
   { ...idle, bandwidth: 'uplink-share' },
 ])('auto chooses nothing finer with %j', (swarm) => expect(chosen(swarm)).toEqual({}))
+
+it('a design point names the unit of its runs, so that stored runs of whole pieces survive a new default of blocks', () => {
+  const unitOf = (swarm: object) => atFirstDetail(model, { ...swarm, transferUnit: 'auto' })['transferUnit']
+  expect([unitOf({}), unitOf(thin)]).toEqual(['piece', 'block'])
+})

@@ -46,7 +46,9 @@ export function detailOf(
 const describesBlocks = (p: BitTorrent): boolean =>
   p.client === 'libtorrent' ||
   (p.blocksPerPiece !== undefined && p.blocksPerPiece !== storedBlocksPerPiece) ||
-  (['pipeline', 'roundTrip', 'endGame'] as const).some((name) => p[name] !== parameters[name].default)
+  (['pipeline', 'roundTrip'] as const).some((name) => p[name] !== parameters[name].default) ||
+  // A single server has no end-game.
+  (!p.endGame && (p.distribution === 'swarm' || p.initialSeeds > 1))
 
 function whyBlocks(p: BitTorrent, roundTrip: number): string | undefined {
   if (describesBlocks(p)) return 'The study has settings that apply only to blocks.'

@@ -220,7 +220,8 @@ export function oneClubGrowth(p: BitTorrent): number | undefined {
   const pieceBits = (8 * p.fileSize) / p.pieces
   const seeding = (p.initialSeeds * p.seedUpload) / pieceBits
   if (p.afterDownload === 'leave') return p.departure === 'at-once' ? p.arrivalRate - seeding : undefined
-  const atomic = p.transferUnit !== 'piece' && blockSizesOf(p).blocksPerPiece === 1 && p.regularSlots + p.optimisticSlots === 1
+  const atomic =
+    p.transferUnit !== 'piece' && blockSizesOf(p).blocksPerPiece === 1 && p.regularSlots + p.optimisticSlots === 1
   if (p.afterDownload === 'stay' || !atomic) return undefined
   const passedOn = 1 / math.expm1(pieceBits / (typicalUpload(p) * p.meanLinger))
   return passedOn < 1 ? p.arrivalRate - seeding / (1 - passedOn) : undefined

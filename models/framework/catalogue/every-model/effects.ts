@@ -5,6 +5,7 @@
  */
 import type { Simulation } from '../../../../engine/index.ts'
 import type { Model } from '../../model/definition.ts'
+import { resolveRun } from '../../model/detail.ts'
 import { idleSettings } from '../../model/idle.ts'
 import { ParameterError, resolveParameters } from '../../model/resolve.ts'
 import { RunFailed, simulate } from '../../model/simulate.ts'
@@ -64,9 +65,10 @@ function firstEvents(
     begins: (begun: Simulation): void => void (sim = begun),
     trace: { event: ({ number }: { number: number }): void => void (number === events && sim.stop()) },
   }
-  const result = caught(RunFailed, () =>
-    simulate(model, { ...contractRun, parameters, horizon: model.run.horizon }, observer),
-  )
+  const run = { ...contractRun, parameters, horizon: model.run.horizon }
+  // A model may refuse a setting only at the level of detail that `auto` chooses.
+  if (caught(ParameterError, () => resolveRun(model, run)) instanceof ParameterError) return undefined
+  const result = caught(RunFailed, () => simulate(model, run, observer))
   if (result instanceof RunFailed) return undefined
   return { outcome: JSON.stringify([result.fingerprint, result.responses]), end: sim!.now }
 }

@@ -15,6 +15,7 @@ export const shortRuns: Readonly<Record<string, ParameterValues>> = {
   'p2p/bittorrent': {
     leechers: 10,
     fileSize: '2MB',
+    blocksPerPiece: 16,
     pieces: 12,
     chokeInterval: '2s',
     regularSlots: 1,
@@ -103,6 +104,7 @@ export const exceptions: Readonly<Record<string, Readonly<Record<string, string>
   'p2p/bittorrent': {
     'pieceSelection=in-order: endGame': 'No second neighbour has the last blocks.',
     'leecherChoking=random: snubAfter': 'Random choices ignore what a neighbour has sent.',
+    'client=libtorrent: like': 'This client has the defaults of the preset already.',
     'client=libtorrent: transferUnit': 'It always sends blocks, and refuses pieces.',
   },
   'p2p/chord': { 'protocol=running: attempts': 'No lookup fails in a short run.' },
