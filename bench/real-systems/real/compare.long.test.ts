@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { measured } from '../../../models/framework/real-programs/measured.ts'
 import { compare } from './compare.ts'
 
-it.each(['connection', 'busy', 'etcd', 'replies', 'partition', 'restart', 'deadline', 'reconnect'] as const)(
+it.each(['connection', 'busy', 'etcd', 'replies', 'partition', 'restart', 'silence', 'deadline', 'reconnect'] as const)(
   'up to a packet loss of 0.01 and within the known limits, every measured value of "%s" meets its aim',
   async (program) => {
     const misses = (await compare(program, measured[program])).filter(

@@ -25,7 +25,7 @@ function settingOf(run) {
     const retryPolicy = { maxAttempts: run.attempts ?? 4, ...backoff, retryableStatusCodes: ['UNAVAILABLE'] }
     const work = () => 1000 * seconds(run.executionTime ?? run['server.work'] ?? 0.1)
     const rate = run.arrivalRate ?? run['clients.rate']
-    return { rate, errors: run.errorShare, servers: 1, work, policy: { retryPolicy } }
+    return { rate, errors: run.errorShare, servers: run['server.copies'] ?? 1, work, policy: { retryPolicy } }
   }
   const hedgingPolicy = {
     maxAttempts: run['hedge.more'] + 1,
@@ -64,11 +64,20 @@ function drawClass({ class: shares = '', byClass }) {
   return { name, replySize: name ? JSON.parse(byClass)[name].replySize : 1 }
 }
 
+/** The times of Poisson arrivals, s. The rate is a number, or has a gap: `steps(2/s, 0/s at 1s, 2/s at 30s)`. */
+function* arrivals(rate, horizon) {
+  const [, perSecond = rate, idleFrom, idleUntil] =
+    /steps\((\d+)\/s, 0\/s at (\d+)s, \1\/s at (\d+)s\)/.exec(rate) ?? []
+  for (let at = exponential(1 / perSecond); at < horizon; at += exponential(1 / perSecond))
+    if (!(at >= idleFrom && at < idleUntil)) yield at
+}
+
 /** Makes the calls of a run, and counts them in `seen`. */
 async function makeCalls(run, addresses, seen, onConnected = () => {}) {
   const { rate, policy } = settingOf(run)
   const config = {
-    loadBalancingConfig: [{ round_robin: {} }],
+    // The default is pick_first.
+    ...(addresses.length > 1 && { loadBalancingConfig: [{ round_robin: {} }] }),
     methodConfig: [{ name: [{ service: 'bench.Bench' }], ...policy }],
     ...(run.maxTokens && { retryThrottling: { maxTokens: run.maxTokens, tokenRatio: run.tokenRatio } }),
   }
@@ -107,7 +116,7 @@ async function makeCalls(run, addresses, seen, onConnected = () => {}) {
     for (await think(); now() < run.horizon; await think()) await ask(now() < run.warmUp ? 0 : 1)
   }
   const asked = Array.from({ length: run.clients ?? 0 }, closedLoop)
-  for (let at = exponential(1 / rate); !run.clients && at < run.horizon; at += exponential(1 / rate)) {
+  for (const at of run.clients ? [] : arrivals(rate, run.horizon)) {
     await sleep(Math.max(0, start + 1000 * at - performance.now()))
     asked.push(ask(at < run.warmUp ? 0 : 1))
   }

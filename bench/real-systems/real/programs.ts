@@ -65,6 +65,7 @@ const drivers: Record<ProgramName, Driver> = {
   replies: { command: [python, '-B', 'replies.py'], needs: 'python3 and /dev/net/tun', atOnce: 13, isUrgent: true },
   partition: etcd,
   restart,
+  silence: restart,
   deadline: restart,
   reconnect: { ...grpc, atOnce: 80, isUrgent: true },
 }

@@ -482,6 +482,30 @@ const restart: RealProgram = {
   ),
 }
 
+/** So long that the retransmission time-out reaches the coarse levels of the kernel's timer wheel. */
+const silence: RealProgram = {
+  ...restart,
+  run: { warmUp: 2, horizon: 52, replications: 6 },
+  settings: halves(
+    {},
+    {
+      'a silent crash of 17 s, 10 calls/s, 100 ms': {
+        ...down(4, 17),
+        deadline: 60,
+        arrivalRate: 10,
+        'network.latency': 0.05,
+      },
+      'a silent crash of 24 s, 25 calls/s of 5 ms, 8 ms': {
+        ...down(4, 24),
+        deadline: 60,
+        arrivalRate: 25,
+        executionTime: 'deterministic(0.005)',
+        'network.latency': 0.004,
+      },
+    },
+  ),
+}
+
 /** A tenth of the replies cannot cross the uplink of the server within the deadline. */
 const someTooLong = (upload: number, small: number, big: number, deadline: number): Setting => ({
   'network.transport': 'tcp',
@@ -518,6 +542,9 @@ const refusing = (seconds: number): Setting => ({
   faults: `[{kind: crash, part: server, at: ${32 - seconds}s, for: ${seconds}s}]`,
 })
 
+/** The client makes no call from before the outage until this time. */
+const idleUntil = (seconds: number): Setting => ({ 'clients.rate': `steps(2/s, 0/s at 1s, 2/s at ${seconds}s)` })
+
 /** A run depends on a few draws of the back-off, so it takes many. */
 const reconnect: RealProgram = {
   product: grpc.product,
@@ -527,7 +554,16 @@ const reconnect: RealProgram = {
   limits: { 'clients.success': 0.15 },
   settings: halves(
     { 'the 10 s after an outage of 30 s': refusing(30) },
-    { 'the 10 s after an outage of 10 s': refusing(10) },
+    {
+      'the 10 s after an outage of 10 s': refusing(10),
+      'idle throughout an outage of 28 s': {
+        ...refusing(28),
+        ...idleUntil(32),
+        faults: '[{kind: crash, part: server, at: 3s, for: 28s}]',
+      },
+      'idle until the last 6 s of an outage of 30 s': { ...refusing(30), ...idleUntil(26) },
+      'idle throughout an outage of 30 s, 2 servers': { ...refusing(30), ...idleUntil(32), 'server.copies': 2 },
+    },
   ),
 }
 
@@ -543,6 +579,7 @@ export const realPrograms = {
   replies,
   partition,
   restart,
+  silence,
   deadline,
   reconnect,
 }
