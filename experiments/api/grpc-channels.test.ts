@@ -66,6 +66,13 @@ describe('an idle client', () => {
     expect(means(model, tcp(0.01), [0, 55])('clients.success')).toBe(success)
   })
 
+  it('like gRPC has no connection to lose between a reset and its next call, in RPC', () => {
+    const faults = [5, 15].map((at) => `{kind: crash, role: server, at: ${at}s, for: 1s}`)
+    const given = { ...idle, like: 'grpc', ...tcp(0.01), 'network.faults': `[${faults.join(', ')}]` }
+    // Of the calls at 10, 20, 30 and 40 s, only the first draws a reset.
+    expect(means(rpc, given, [0, 45])('success')).toBe(0.75)
+  })
+
   it('whose request was acknowledged before the crash waits for its deadline', () => {
     const own = { like: 'grpc', load: 'closed', clients: 1, think: 1, executionTime: 2, deadline: 6, calls: 2 }
     const mean = means(rpc, { ...own, ...tcp(0.03), ...crash(2, 1) }, [0, 20])
@@ -88,6 +95,23 @@ describe.each([true, false])('after a refused connection, with a network: %s', (
     const model = systemOf(parts, '[{kind: crash, part: server, at: 2s, for: 0.2s}]', hasNetwork)
     const success = (from: number, until: number): number => means(model, network, [from, until])('clients.success')
     expect([success(2.2, 3), success(3.01, 4)]).toEqual([0, 1])
+  })
+
+  describe('a channel that is idle during an outage of 3 min, and calls again 10 s after it', () => {
+    const clients = { part: 'closed-clients', number: 1, think: 'deterministic(200)', calls: 'retry' }
+    const outage = '[{kind: crash, part: server, at: 210s, for: 180s}]'
+    const success = (parts: object): number =>
+      means(systemOf({ clients, ...parts }, outage, hasNetwork), network, [0, 410], 40)('clients.success')
+
+    it('connects for that call, as pick_first does by proposal A62', () => {
+      expect(success({})).toBe(1)
+    })
+
+    it('has backed off if it has a balancer, as round_robin does', () => {
+      const retry = { part: 'retry', like: 'grpc', calls: 'pick' }
+      // The wait has grown to about 70 s, so the second of the two calls nearly always fails.
+      expect(success({ retry, pick: { part: 'balancer', calls: 'server' } })).toBeLessThan(0.7)
+    })
   })
 
   it('the balancer of a channel skips that server', () => {

@@ -7,6 +7,7 @@ import { system } from '../../../models/parts/index.ts'
 import { simulate } from '../../../models/framework/index.ts'
 import type { Measured } from '../../../models/framework/real-programs/measured.ts'
 import { type ProgramName, realPrograms, type RealSetting } from '../../../models/framework/real-programs/settings.ts'
+import balanced from './balanced.ts'
 import calls from './calls.ts'
 import type { RealRuns, Values } from './programs.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
@@ -55,7 +56,7 @@ export function summarise(name: ProgramName, { version, values }: RealRuns): Mea
 /** A system has the parameter `faults` only if it is made with some. */
 async function modelOf(name: string, { parameters }: RealSetting): Promise<Model> {
   if (name === calls.name) return calls as Model
-  const model = await loadModel(name)
+  const model = name === balanced.name ? (balanced as Model) : await loadModel(name)
   if (!('faults' in parameters)) return model
   const { title, run } = model
   return system({ name, title, run, parts: model.system!.parts, faults: String(parameters['faults']) }) as Model

@@ -564,7 +564,7 @@ const reconnect: RealProgram = {
       'idle until the last 6 s of an outage of 30 s': { ...refusing(30), ...idleUntil(26) },
       'idle throughout an outage of 30 s, 2 servers': { ...refusing(30), ...idleUntil(32), 'server.copies': 2 },
     },
-  ),
+  ).map((setting) => ('server.copies' in setting.parameters ? { ...setting, model: 'bench/balanced' } : setting)),
 }
 
 export const realPrograms = {

@@ -23,6 +23,7 @@ export function watchResets(
   const { sim, record } = network
   const jitter = p.like === 'grpc' ? sim.stream('reconnection') : undefined
   const replicas = jitter === undefined ? [] : [...Array(p.replicas).keys()]
+  const isPickFirst = replicas.length === 1
   /** By the host of the server, and by that of the client or by the call that owns the connection. */
   const connections = new Map<number, Map<number | Call, ClientConnection>>()
   const attempts = new Map<Call, { readonly connection: ClientConnection; readonly stream: Stream }>()
@@ -31,7 +32,7 @@ export function watchResets(
   function connectionOf(call: Call, server: number): ClientConnection {
     return getOrInsert(connectionsTo(server), hasOwnConnections(p) ? call : call.host, () => {
       const peer = peerOn(network, network.hostAt(call.host), network.hostAt(network.host('server', server)))
-      return new ClientConnection(sim, peer, jitter)
+      return new ClientConnection(sim, peer, jitter, isPickFirst)
     })
   }
 

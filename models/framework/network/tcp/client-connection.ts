@@ -3,16 +3,18 @@
  * TCP repeats what is not acknowledged, after time-outs that double, and the first packet that finds the host restarted
  * draws a reset. That fails all calls on the connection. A client that sends nothing learns nothing.
  *
- * A gRPC channel then connects anew, and its calls wait for that. After a failed attempt it backs off, and its calls fail
- * at once until an attempt succeeds.
- * @source gRPC, doc/connection-backoff.md and doc/connectivity-semantics-and-api.md. The jitter compounds, as in
- * `backoff-timeout.ts` of grpc-js 1.14
+ * A gRPC channel then connects anew, and its calls wait for that: with the policy `round_robin` at once, and with the
+ * default `pick_first` only at its next call. After a failed attempt it backs off, and its calls fail at once until an
+ * attempt succeeds. A channel imitates a program on Linux, so its TCP has that kernel's timers. Other timers are exact.
+ * @source gRPC, doc/connection-backoff.md, doc/connectivity-semantics-and-api.md and proposal A62. The jitter
+ * compounds, as in `backoff-timeout.ts` of grpc-js 1.14
  */
-import type { EventHandle, RandomStream, Simulation } from '../../../../engine/index.ts'
+import { type EventHandle, math, type RandomStream, type Simulation } from '../../../../engine/index.ts'
 import type { NetworkOfConnections } from './connection.ts'
 import { longestTimeout, tcpOptions } from '../constants.ts'
 import type { Host } from '../host.ts'
 import { usualSynWait } from '../sending.ts'
+import { inWholeTicks, onTimerWheel } from '../timer-wheel.ts'
 
 /** The waits between the starts of two attempts to connect, s. */
 const reconnection = { first: 1, factor: 1.6, longest: 120, jitter: 0.2 } as const
@@ -22,6 +24,12 @@ const reconnection = { first: 1, factor: 1.6, longest: 120, jitter: 0.2 } as con
  * @source TCP_DELACK_MIN of Linux
  */
 const ackDelay = 0.04
+
+/** The tick of a kernel with CONFIG_HZ = 250, s. */
+const linuxTick = 0.004
+
+/** The client's host has booted at a random time this long before the run, which gives its timer wheel any phase, s. */
+const longestUptime = 86_400
 
 /** A call that fails at once takes this time, so that the clock advances in a closed loop without think time, s. */
 const failureTime = 1e-4
@@ -66,11 +74,19 @@ export interface Stream {
 }
 
 export class ClientConnection {
-  /** `half-open`: the server has crashed, and the client does not know. `failing`: it backs off, or tries again. */
-  state: 'open' | 'half-open' | 'connecting' | 'failing' = 'open'
+  /**
+   * `half-open`: the server has crashed, and the client does not know. `idle`: the next call will connect.
+   * `failing`: it backs off, or tries again.
+   */
+  state: 'open' | 'half-open' | 'idle' | 'connecting' | 'failing' = 'open'
   private readonly sim: Simulation
   private readonly peer: Peer
   private readonly jitter: RandomStream | undefined
+  private readonly isPickFirst: boolean
+  /** The tick of the client's kernel, s; 0: exact timers. */
+  private readonly tick: number
+  /** The clock of that kernel at the start of the run, s. */
+  private readonly uptime: number
   /** The attempts that wait for their replies or for the connection, with the times at which they began, s. */
   private readonly streams = new Map<Stream, number>()
   /** When the last request was sent, s; -Infinity once its reply has arrived. */
@@ -79,13 +95,21 @@ export class ClientConnection {
   private roundTrip: number
   private retransmission: EventHandle | undefined = undefined
 
-  /** @param jitter present for a gRPC channel: draws its back-offs */
-  constructor(sim: Simulation, peer: Peer, jitter?: RandomStream) {
+  /**
+   * @param jitter present for a gRPC channel: draws its back-offs and the phase of its timers
+   * @param isPickFirst whether that channel has no balancer, and so connects only for a call
+   */
+  constructor(sim: Simulation, peer: Peer, jitter?: RandomStream, isPickFirst = false) {
     this.sim = sim
     this.peer = peer
     this.jitter = jitter
+    this.isPickFirst = isPickFirst
+    this.tick = jitter === undefined ? 0 : linuxTick
+    this.uptime = longestUptime * (jitter?.uniform01() ?? 0)
     this.roundTrip = 2 * peer.latency
-    if (!peer.isUp()) this.crashed()
+    if (peer.isUp()) return
+    if (isPickFirst && peer.answers()) this.state = 'idle'
+    else this.crashed()
   }
 
   /** Whether the client takes it for open. */
@@ -96,6 +120,7 @@ export class ClientConnection {
   begin(stream: Stream): void {
     if (this.state === 'failing') return void this.sim.schedule(failureTime, () => stream.fail(false))
     this.streams.set(stream, this.sim.now)
+    if (this.state === 'idle') this.reconnect()
     if (this.state === 'connecting') return
     this.sent()
     if (this.state === 'open' || !this.peer.isUp()) stream.send()
@@ -132,10 +157,10 @@ export class ClientConnection {
   /** The first time-out stands for the tail loss probe, after which the time-out does not double. */
   private retransmit(firstSentAt: number): void {
     const { peer, sim } = this
-    const firstTimeout = this.roundTrip + tcpOptions.minTimeout
-    const transmit = (sentAt: number): void => {
-      const timeout = Math.min(Math.max(firstTimeout, sentAt - firstSentAt), longestTimeout)
-      const again = (): void => transmit(sentAt + timeout)
+    const firstTimeout = inWholeTicks(this.roundTrip + tcpOptions.minTimeout, this.tick)
+    const transmit = (sentAt: number, tries: number): void => {
+      const timeout = Math.min(firstTimeout * math.pow(2, Math.max(0, tries - 1)), longestTimeout)
+      const again = (): void => transmit(this.expiry(sentAt, timeout), tries + 1)
       const arrive = (): void => (peer.answers() ? peer.reset(() => this.close(), again) : again())
       const givesUpAt = firstSentAt + peer.brokenAfter
       this.retransmission =
@@ -143,7 +168,12 @@ export class ClientConnection {
           ? sim.scheduleAt(Math.max(sim.now, sentAt + peer.latency), arrive)
           : sim.scheduleAt(Math.max(sim.now, givesUpAt), () => this.close())
     }
-    transmit(firstSentAt)
+    transmit(firstSentAt, 0)
+  }
+
+  /** When a time-out of the kernel ends, s. */
+  private expiry(startedAt: number, timeout: number): number {
+    return startedAt + onTimerWheel(timeout, this.uptime + startedAt, this.tick)
   }
 
   private close(): void {
@@ -152,11 +182,14 @@ export class ClientConnection {
     this.retransmission = undefined
     this.lastSentAt = -Infinity
     if (this.jitter === undefined) this.state = this.peer.isUp() ? 'open' : 'half-open'
-    else {
-      this.state = 'connecting'
-      this.connect(reconnection.first)
-    }
+    else if (this.isPickFirst) this.state = 'idle'
+    else this.reconnect()
     for (const stream of streams) stream.fail(true)
+  }
+
+  private reconnect(): void {
+    this.state = 'connecting'
+    this.connect(reconnection.first)
   }
 
   /** @param backoff from the start of this attempt to that of the next, s */
@@ -179,7 +212,7 @@ export class ClientConnection {
       const wait = usualSynWait(tries)
       if (wait === undefined) fail()
       else if (peer.answers()) sim.schedule(peer.latency, peer.isUp() ? open : fail)
-      else sim.schedule(wait, () => receiveSyn(tries + 1))
+      else sim.scheduleAt(this.expiry(sim.now, wait), () => receiveSyn(tries + 1))
     }
     sim.schedule(peer.latency, () => receiveSyn(0))
   }

@@ -2,6 +2,7 @@
  * The channels of a system's gRPC clients: its parts with `like: grpc`. The first servers behind them speak gRPC with
  * all their callers. Each host has one connection to each copy, and without a network all callers share one.
  * A balancer in between is that of the channel, unless it has a preset or hosts of its own, which make it a proxy.
+ * Such a channel, or one that hedges among several servers, has the policy `round_robin`, and any other `pick_first`.
  */
 import type { Gate, ProcessBody, Simulation } from '../../../../engine/index.ts'
 import type { Values } from '../../model/load.ts'
@@ -35,10 +36,19 @@ export function openChannels(
   const isEnd = (part: SystemPart): boolean =>
     presetOf(part) !== 'grpc' &&
     (part.isMachine || part.isRole || (part.kind.name === 'balancer' && presetOf(part) !== noPreset))
-  const reached = new Set(parts.filter((part) => presetOf(part) === 'grpc'))
-  // The loop also visits what it adds.
-  for (const part of reached)
-    if (!isEnd(part)) for (const { to } of part.calls) reached.add(parts.find(({ name }) => name === to)!)
+  /** Some parts and those behind them, up to the ends of their channels. */
+  const reachedFrom = (first: readonly SystemPart[]): Set<SystemPart> => {
+    const found = new Set(first)
+    // The loop also visits what it adds.
+    for (const part of found)
+      if (!isEnd(part)) for (const { to } of part.calls) found.add(parts.find(({ name }) => name === to)!)
+    return found
+  }
+  const serverCount = ({ calls }: SystemPart): number => calls.reduce((sum, { to }) => sum + copiesOf(to, p), 0)
+  const balances = (part: SystemPart): boolean =>
+    part.kind.name === 'balancer' ? !isEnd(part) : part.kind.name === 'hedge' && serverCount(part) > 1
+  const reached = reachedFrom(parts.filter((part) => presetOf(part) === 'grpc'))
+  const balanced = reachedFrom([...reached].filter(balances))
 
   const servers = new WeakMap<Service, GrpcServer>()
   const isConnected = (service: Service, job: Job): boolean => servers.get(service)?.connectionOf(job).isReady ?? true
@@ -50,7 +60,7 @@ export function openChannels(
       overGrpc.add(copy)
       if (!isEnd(part)) copy.skipUnconnected?.(isConnected)
       if (hasConnections && gate !== undefined && copy.bypass === undefined)
-        servers.set(copy, new GrpcServer(sim, copy, gate))
+        servers.set(copy, new GrpcServer(sim, copy, gate, !balanced.has(part)))
     }
     const all = made.get(part.name)
     if (all instanceof Copies) all.forEach(open)
@@ -63,13 +73,15 @@ class GrpcServer {
   private readonly sim: Simulation
   private readonly part: Called
   private readonly gate: FaultGate
+  private readonly isPickFirst: boolean
   /** By the host of the caller, with its crashes until then: a caller that restarts has a new channel. */
   private readonly connections = new Map<Host | undefined, { connection: ClientConnection; crashes: number }>()
 
-  constructor(sim: Simulation, part: Called, gate: FaultGate) {
+  constructor(sim: Simulation, part: Called, gate: FaultGate, isPickFirst: boolean) {
     this.sim = sim
     this.part = part
     this.gate = gate
+    this.isPickFirst = isPickFirst
     gate.onCrash.add(() => this.connections.forEach(({ connection }) => connection.crashed()))
     intercept(part, 'channel', (next) => (job) => (job.isProbe ? next(job) : this.call(job, next)))
   }
@@ -79,7 +91,8 @@ class GrpcServer {
     const crashes = (host && Residents.at(host)?.crashes) ?? 0
     const known = this.connections.get(host)
     if (known?.crashes === crashes) return known.connection
-    const connection = new ClientConnection(sim, this.peerOf(host), sim.stream(`${poolOf(part.name)}.reconnection`))
+    const jitter = sim.stream(`${poolOf(part.name)}.reconnection`)
+    const connection = new ClientConnection(sim, this.peerOf(host), jitter, this.isPickFirst)
     this.connections.set(host, { connection, crashes })
     return connection
   }
