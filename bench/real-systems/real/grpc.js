@@ -89,23 +89,27 @@ async function makeCalls(run, addresses, seen, onConnected = () => {}) {
   })
   await new Promise((resolve) => client.waitForReady(Date.now() + 20_000, resolve))
   onConnected()
-  const ask = (counts) =>
+  /** 1 within the measured time. As in the models, a call counts when it ends. */
+  const counts = () => Number(now() >= run.warmUp && now() < run.horizon)
+  const ask = () =>
     new Promise((resolve) => {
       const deadline = Date.now() + 1000 * (run.deadline ?? 30)
       const began = now()
       const { name, replySize } = drawClass(run)
-      const request = Buffer.alloc(5, counts)
+      const request = Buffer.alloc(5, counts())
       request.writeUInt32BE(replySize, 1)
       const call = client.makeUnaryRequest(method.path, same, same, request, { deadline }, (error) => {
-        for (const tally of name ? [seen, (seen.byClass[name] ??= noCalls())] : [seen]) {
-          tally.calls += counts
-          if (!error) tally.successes += counts
-          if (!error) tally.time += counts * (now() - began)
-        }
         resolve()
+        if (!counts()) return
+        for (const tally of name ? [seen, (seen.byClass[name] ??= noCalls())] : [seen]) {
+          tally.calls++
+          if (!error) tally.successes++
+          if (!error) tally.time += now() - began
+        }
       })
       // grpc-js reports the retries in the headers of the reply, or in the status of a call without a reply.
-      const countRetries = (metadata) => (seen.retries += counts * (metadata.get('grpc-previous-rpc-attempts')[0] ?? 0))
+      const countRetries = (metadata) =>
+        (seen.retries += counts() * (metadata.get('grpc-previous-rpc-attempts')[0] ?? 0))
       call.on('metadata', countRetries).on('status', ({ metadata }) => countRetries(metadata))
     })
   const start = performance.now()
@@ -113,12 +117,12 @@ async function makeCalls(run, addresses, seen, onConnected = () => {}) {
   async function closedLoop() {
     const mean = 1000 * seconds(run.think)
     const think = () => sleep(run.think.startsWith('exponential') ? exponential(mean) : mean)
-    for (await think(); now() < run.horizon; await think()) await ask(now() < run.warmUp ? 0 : 1)
+    for (await think(); now() < run.horizon; await think()) await ask()
   }
   const asked = Array.from({ length: run.clients ?? 0 }, closedLoop)
   for (const at of run.clients ? [] : arrivals(rate, run.horizon)) {
     await sleep(Math.max(0, start + 1000 * at - performance.now()))
-    asked.push(ask(at < run.warmUp ? 0 : 1))
+    asked.push(ask())
   }
   await Promise.all(asked)
   client.close()
