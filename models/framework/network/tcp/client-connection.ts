@@ -20,8 +20,9 @@ import { inWholeTicks, onTimerWheel } from '../timer-wheel.ts'
 const reconnection = { first: 1, factor: 1.6, longest: 120, jitter: 0.2 } as const
 
 /**
- * A receiver acknowledges a request with its reply, or else after this time, s.
- * @source TCP_DELACK_MIN of Linux
+ * An interactive receiver acknowledges a request with its next reply, or else after this time, s. It is interactive
+ * if it has last replied within this time. Any other receiver acknowledges at once.
+ * @source TCP_DELACK_MIN of Linux, and its pingpong mode in `tcp_event_data_sent` and `tcp_delack_timer_handler`
  */
 const ackDelay = 0.04
 
@@ -93,6 +94,9 @@ export class ClientConnection {
   private lastSentAt = -Infinity
   /** The smoothed time until a request is acknowledged, s. */
   private roundTrip: number
+  /** When the request was sent whose acknowledgement is being timed, s; Infinity if there is none. */
+  private timedSince = Infinity
+  private isInteractive = false
   private retransmission: EventHandle | undefined = undefined
 
   /**
@@ -123,6 +127,7 @@ export class ClientConnection {
     if (this.state === 'idle') this.reconnect()
     if (this.state === 'connecting') return
     this.sent()
+    this.timedSince = Math.min(this.timedSince, this.sim.now)
     if (this.state === 'open' || !this.peer.isUp()) stream.send()
   }
 
@@ -133,7 +138,7 @@ export class ClientConnection {
     if (sentAt === undefined) return
     // A channel tells the server that it has closed the stream.
     if (!hasReply) return this.jitter === undefined ? undefined : this.sent()
-    this.roundTrip += (Math.min(sim.now - sentAt, 2 * peer.latency + ackDelay) - this.roundTrip) / 8
+    if (sentAt >= this.timedSince || sim.now >= this.timedSince + 2 * peer.latency) this.sampleRoundTrip()
     if (sentAt < this.lastSentAt) return
     this.lastSentAt = -Infinity
     if (this.retransmission !== undefined) sim.cancel(this.retransmission)
@@ -146,7 +151,20 @@ export class ClientConnection {
     if (this.state !== 'open') return
     this.state = 'half-open'
     if (peer.answers()) this.retransmit(sim.now - peer.latency)
-    else if (sim.now < this.lastSentAt + peer.latency + ackDelay) this.retransmit(this.lastSentAt)
+    else if (sim.now < this.lastSentAt + peer.latency + this.longestAckDelay) this.retransmit(this.lastSentAt)
+  }
+
+  private get longestAckDelay(): number {
+    return this.isInteractive ? ackDelay : 0
+  }
+
+  /** The first reply has arrived that the server sent after it had received the timed request. */
+  private sampleRoundTrip(): void {
+    const path = 2 * this.peer.latency
+    const untilReply = this.sim.now - this.timedSince - path
+    this.roundTrip += (path + Math.min(untilReply, this.longestAckDelay) - this.roundTrip) / 8
+    this.isInteractive = untilReply < ackDelay
+    this.timedSince = Infinity
   }
 
   private sent(): void {
@@ -181,6 +199,7 @@ export class ClientConnection {
     const streams = this.takeStreams()
     this.retransmission = undefined
     this.lastSentAt = -Infinity
+    this.timedSince = Infinity
     if (this.jitter === undefined) this.state = this.peer.isUp() ? 'open' : 'half-open'
     else if (this.isPickFirst) this.state = 'idle'
     else this.reconnect()
