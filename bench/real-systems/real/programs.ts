@@ -70,9 +70,12 @@ const drivers: Record<ProgramName, Driver> = {
   reconnect: { ...grpc, atOnce: 80, isUrgent: true },
 }
 
-/** What gives a command real-time priority, so that other work does not delay it. Only root may do that. */
+/**
+ * What gives a command real-time priority, so that other work does not delay it. Only root may do that. It leaves the
+ * lowest such priority for the programs that the command starts.
+ */
 function realTime(): string[] {
-  return spawnSync('chrt', ['--rr', '1', 'true']).status === 0 ? ['chrt', '--rr', '1'] : []
+  return spawnSync('chrt', ['--rr', '2', 'true']).status === 0 ? ['chrt', '--rr', '2'] : []
 }
 
 /** The largest mean lateness at which a measurement counts, s. */

@@ -2,10 +2,17 @@
 
 Its argument is the path of Node.js. The crash is silent: the client learns of it when the new kernel resets its connection.
 """
-import asyncio, json, pathlib, subprocess, sys
+import asyncio, json, os, pathlib, subprocess, sys
 from lab import Lab, address, drive, end_with_parent, fault_period
 
 CLIENT, SERVER, PORT = 0, 1, 7000
+
+
+def yield_to_relay() -> None:
+    """Lowers the real-time priority of one end, whose burst of calls after the reset would delay the relay."""
+    end_with_parent()
+    if os.sched_getscheduler(0) == os.SCHED_RR:
+        os.sched_setparam(0, os.sched_param(1))
 
 
 async def measure(run: dict) -> tuple[Lab, dict[str, float]]:
@@ -16,7 +23,7 @@ async def measure(run: dict) -> tuple[Lab, dict[str, float]]:
         """Starts one end, and waits until it is ready."""
         lab.enter(host)
         command = [sys.argv[1], 'grpc.js', role, f'{address(SERVER)}:{PORT}', json.dumps(run)]
-        process = subprocess.Popen(command, stdout=subprocess.PIPE, preexec_fn=end_with_parent)
+        process = subprocess.Popen(command, stdout=subprocess.PIPE, preexec_fn=yield_to_relay)
         if not await asyncio.to_thread(process.stdout.readline):
             sys.exit(f'The {role} of grpc-js did not start.')
         return process
