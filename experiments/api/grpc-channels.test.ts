@@ -31,7 +31,7 @@ function systemOf(parts: object, faults: string | undefined, hasNetwork = true) 
 }
 
 describe('the calls of a channel wait together for the reset', () => {
-  // grpc-js took 1.81 ± 0.12 s.
+  // grpc-js took 1.81 ± 0.12 s in one measurement, and 1.83 ± 0.24 s in another.
   it('in RPC', () => {
     const own = { like: 'grpc', servers: 'unlimited', executionTime: 0.1, deadline: 30, arrivalRate: 20 }
     const mean = means(rpc, { ...own, ...tcp(0.03), ...crash(4, 5) }, [2, 32], 6)

@@ -468,16 +468,14 @@ const restart: RealProgram = {
           executionTime: 'deterministic(2)',
           deadline: 6,
         },
-      },
-      {
         'a restart, 40 calls/s of 2 ms, 20 ms': {
           ...down(4, 10),
           arrivalRate: 40,
           executionTime: 'deterministic(0.002)',
           'network.latency': 0.01,
         },
-        'a restart while the client is idle': { ...down(7, 3), ...regular(5.5) },
       },
+      { 'a restart while the client is idle': { ...down(7, 3), ...regular(5.5) } },
     ),
   ),
 }
@@ -486,23 +484,26 @@ const restart: RealProgram = {
 const silence: RealProgram = {
   ...restart,
   run: { warmUp: 2, horizon: 52, replications: 6 },
-  settings: halves(
-    {},
-    {
-      'a silent crash of 17 s, 10 calls/s, 100 ms': {
-        ...down(4, 17),
-        deadline: 60,
-        arrivalRate: 10,
-        'network.latency': 0.05,
+  settings: withLimit(
+    'a silent crash of 17 s, 10 calls/s, 100 ms',
+    halves(
+      {},
+      {
+        'a silent crash of 17 s, 10 calls/s, 100 ms': {
+          ...down(4, 17),
+          deadline: 60,
+          arrivalRate: 10,
+          'network.latency': 0.05,
+        },
+        'a silent crash of 24 s, 25 calls/s of 5 ms, 8 ms': {
+          ...down(4, 24),
+          deadline: 60,
+          arrivalRate: 25,
+          executionTime: 'deterministic(0.005)',
+          'network.latency': 0.004,
+        },
       },
-      'a silent crash of 24 s, 25 calls/s of 5 ms, 8 ms': {
-        ...down(4, 24),
-        deadline: 60,
-        arrivalRate: 25,
-        executionTime: 'deterministic(0.005)',
-        'network.latency': 0.004,
-      },
-    },
+    ),
   ),
 }
 

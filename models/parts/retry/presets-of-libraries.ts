@@ -6,6 +6,7 @@ import type { ownParameters } from './parameters.ts'
 export const libraries = {
   grpc: {
     ...grpc,
+    runAgainst: 'grpc-js 1.14',
     sets: {
       ...grpc.sets,
       attemptCap: grpc.sets.attemptCap,

@@ -1,5 +1,6 @@
 import { math } from '../../../engine/index.ts'
 import { claimsWith, rows } from '../../framework/model/claims/claim.ts'
+import { claimsOfProgram } from '../../framework/real-programs/claims.ts'
 import { lostByImpatience } from '../../algorithms/formulas/impatience.ts'
 import { erlangB } from '../../framework/formulas/erlang.ts'
 
@@ -194,4 +195,6 @@ export default [
     })
     .gives({ 'server.utilisation': 0.8 * (1 - lostByImpatience(4, 3.2, 0.5)) }),
   ...productClaims,
+  // After longer back-offs, runs differ so much that a claim would need thousands of them.
+  ...claimsOfProgram('reconnect', (setting) => setting.startsWith('idle')),
 ]

@@ -302,4 +302,5 @@ export default [
     'executionTime',
   ),
   ...claimsOfProgram('grpc'),
+  ...claimsOfProgram('silence'),
 ]
