@@ -85,7 +85,7 @@ describe.each([true, false])('after a refused connection, with a network: %s', (
 
   it('a channel fails its calls until its next attempt', () => {
     const model = systemOf({}, '[{kind: crash, part: server, at: 2s, for: 30s}]', hasNetwork)
-    // grpc-js gave 0.32 ± 0.08. A run has a standard deviation of 0.36, so the mean of 100 has 0.036.
+    // grpc-js gave 0.32 ± 0.08 and 0.31 ± 0.08. A run has a standard deviation of 0.36, so the mean of 100 has 0.036.
     const success = means(model, { ...network, 'clients.rate': 2 }, [32, 42], 100)('clients.success')
     expect(Math.abs(success - 0.32)).toBeLessThan(0.11)
   })

@@ -26,7 +26,7 @@ export function claimsOfProgram(name: ProgramName, isClaimed = (_setting: string
     const tolerances = judged.map(([metric, [mean, halfWidth]]): [string, MetricTolerance] => {
       const relative = Math.max(limitOf(metric)!, halfWidth / mean)
       const ownTolerance = { relative, reason: 'a measurement of a real program' }
-      const isRough = admitsWrongValue({ expected: mean, isShare: metric.endsWith('success'), ownTolerance })
+      const isRough = admitsWrongValue({ expected: mean, isShare: metric === 'success', ownTolerance })
       return [metric, isRough ? { ...ownTolerance, loose: true } : ownTolerance]
     })
     return {

@@ -9,6 +9,5 @@ export default system({
     remote: { part: 'remote', loss: '5%', brokenAfter: '10s', calls: 'server' },
     server: { part: 'station', servers: 12, work: 'exponential(40ms)' },
   },
-  faults: [],
   run: { warmUp: 60, horizon: 360, replications: 10 },
 })

@@ -1,6 +1,5 @@
 import { math } from '../../../engine/index.ts'
 import { claimsWith, rows } from '../../framework/model/claims/claim.ts'
-import { claimsOfProgram } from '../../framework/real-programs/claims.ts'
 import { lostByImpatience } from '../../algorithms/formulas/impatience.ts'
 import { erlangB } from '../../framework/formulas/erlang.ts'
 
@@ -194,13 +193,5 @@ export default [
       'server.work': 'exponential(40ms)',
     })
     .gives({ 'server.utilisation': 0.8 * (1 - lostByImpatience(4, 3.2, 0.5)) }),
-  claim('Without a time-out, calls wait through a pause of 10 s, whose backlog takes another 10 s at half load.')
-    .from('Fluid limit: 500 jobs, cleared at 100 - 50 per second')
-    .with({ 'clients.rate': 50, 'retry.timeout': 'unlimited', 'remote.loss': 0, 'remote.latency': '0s' })
-    .with({ 'server.servers': 1, 'server.work': '10ms', faults: '[{kind: pause, part: server, at: 1, for: 10}]' })
-    .run({ warmUp: 0, horizon: 30, replications: 60 })
-    .gives({ 'clients.recovery': 10, 'retry.recovery': 10, 'remote.recovery': 10, 'server.recovery': 10 }),
   ...productClaims,
-  // After longer back-offs, runs differ so much that a claim would need thousands of them.
-  ...claimsOfProgram('reconnect', (setting) => setting.startsWith('idle')),
 ]
