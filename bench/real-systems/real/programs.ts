@@ -65,13 +65,17 @@ const drivers: Record<ProgramName, Driver> = {
   replies: { command: [python, '-B', 'replies.py'], needs: 'python3 and /dev/net/tun', atOnce: 13, isUrgent: true },
   partition: etcd,
   restart,
+  silence: restart,
   deadline: restart,
   reconnect: { ...grpc, atOnce: 80, isUrgent: true },
 }
 
-/** What gives a command real-time priority, so that other work does not delay it. Only root may do that. */
+/**
+ * What gives a command real-time priority, so that other work does not delay it. Only root may do that. It leaves the
+ * lowest such priority for the programs that the command starts.
+ */
 function realTime(): string[] {
-  return spawnSync('chrt', ['--rr', '1', 'true']).status === 0 ? ['chrt', '--rr', '1'] : []
+  return spawnSync('chrt', ['--rr', '2', 'true']).status === 0 ? ['chrt', '--rr', '2'] : []
 }
 
 /** The largest mean lateness at which a measurement counts, s. */

@@ -468,15 +468,40 @@ const restart: RealProgram = {
           executionTime: 'deterministic(2)',
           deadline: 6,
         },
-      },
-      {
         'a restart, 40 calls/s of 2 ms, 20 ms': {
           ...down(4, 10),
           arrivalRate: 40,
           executionTime: 'deterministic(0.002)',
           'network.latency': 0.01,
         },
-        'a restart while the client is idle': { ...down(7, 3), ...regular(5.5) },
+      },
+      { 'a restart while the client is idle': { ...down(7, 3), ...regular(5.5) } },
+    ),
+  ),
+}
+
+/** So long that the retransmission time-out reaches the coarse levels of the kernel's timer wheel. */
+const silence: RealProgram = {
+  ...restart,
+  run: { warmUp: 2, horizon: 52, replications: 6 },
+  settings: withLimit(
+    'a silent crash of 17 s, 10 calls/s, 100 ms',
+    halves(
+      {},
+      {
+        'a silent crash of 17 s, 10 calls/s, 100 ms': {
+          ...down(4, 17),
+          deadline: 60,
+          arrivalRate: 10,
+          'network.latency': 0.05,
+        },
+        'a silent crash of 24 s, 25 calls/s of 5 ms, 8 ms': {
+          ...down(4, 24),
+          deadline: 60,
+          arrivalRate: 25,
+          executionTime: 'deterministic(0.005)',
+          'network.latency': 0.004,
+        },
       },
     ),
   ),
@@ -518,6 +543,9 @@ const refusing = (seconds: number): Setting => ({
   faults: `[{kind: crash, part: server, at: ${32 - seconds}s, for: ${seconds}s}]`,
 })
 
+/** The client makes no call from before the outage until this time. */
+const idleUntil = (seconds: number): Setting => ({ 'clients.rate': `steps(2/s, 0/s at 1s, 2/s at ${seconds}s)` })
+
 /** A run depends on a few draws of the back-off, so it takes many. */
 const reconnect: RealProgram = {
   product: grpc.product,
@@ -527,8 +555,17 @@ const reconnect: RealProgram = {
   limits: { 'clients.success': 0.15 },
   settings: halves(
     { 'the 10 s after an outage of 30 s': refusing(30) },
-    { 'the 10 s after an outage of 10 s': refusing(10) },
-  ),
+    {
+      'the 10 s after an outage of 10 s': refusing(10),
+      'idle throughout an outage of 28 s': {
+        ...refusing(28),
+        ...idleUntil(32),
+        faults: '[{kind: crash, part: server, at: 3s, for: 28s}]',
+      },
+      'idle until the last 6 s of an outage of 30 s': { ...refusing(30), ...idleUntil(26) },
+      'idle throughout an outage of 30 s, 2 servers': { ...refusing(30), ...idleUntil(32), 'server.copies': 2 },
+    },
+  ).map((setting) => ('server.copies' in setting.parameters ? { ...setting, model: 'bench/balanced' } : setting)),
 }
 
 export const realPrograms = {
@@ -543,6 +580,7 @@ export const realPrograms = {
   replies,
   partition,
   restart,
+  silence,
   deadline,
   reconnect,
 }
