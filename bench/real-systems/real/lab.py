@@ -113,7 +113,7 @@ def drive(version, measure):
         # The timers of epoll have whole milliseconds, and those of select microseconds.
         loop = asyncio.SelectorEventLoop(selectors.SelectSelector())
         lab, metrics = loop.run_until_complete(asyncio.wait_for(measure(run), run['horizon'] + 60))
-        lines = [{'id': run['id'], **metrics}, {'lateness': lab.lateness / lab.delivered}]
+        lines = [{'id': run['id'], **metrics}, {'lateness': lab.lateness / max(1, lab.delivered)}]
         os.write(1, ''.join(json.dumps(line) + '\n' for line in lines).encode())
 
     print(json.dumps({'version': version}), flush=True)

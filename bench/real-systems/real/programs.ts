@@ -63,6 +63,7 @@ const drivers: Record<ProgramName, Driver> = {
   busy: { ...connection, command: [...connection.command, 'joined'], atOnce: 5 },
   etcd,
   replies: { command: [python, '-B', 'replies.py'], needs: 'python3 and /dev/net/tun', atOnce: 13, isUrgent: true },
+  overflow: { command: [python, '-B', 'overflow.py'], needs: 'python3 and /dev/net/tun', isUrgent: true },
   partition: etcd,
   restart,
   deadline: restart,

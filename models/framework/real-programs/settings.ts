@@ -425,6 +425,33 @@ const replies: RealProgram = {
   ),
 }
 
+const away = (roundTrip: number): Setting => ({ 'network.latency': roundTrip / 2, requestSize: 100, replySize: 100 })
+
+/** The backlog is full so often that many connections are half-open. */
+const overflow: RealProgram = {
+  ...sockets,
+  product: 'Linux backlog',
+  limits: { rejection: 0.15, p99Latency: 0.35, meanLatency: 0.15 },
+  settings: halves(
+    {},
+    {
+      '14/s, backlog 6, time-out of 6 s': { ...daemon(2, 6, 14, 'exponential(0.2)'), connectTimeout: 6 },
+      '60 clients, backlog 8': closedLoop(3, 8, 60, 0.5, 'exponential(0.3)'),
+      '20/s, backlog 3, time-out of 3.5 s, 40 ms': {
+        ...daemon(1, 3, 20, 'exponential(0.06)'),
+        connectTimeout: 3.5,
+        ...away(0.04),
+      },
+      '50 clients, backlog 16, time-out of 10 s, 100 ms': {
+        ...closedLoop(2, 16, 50, 0.2, 'deterministic(0.25)'),
+        connectTimeout: 10,
+        ...away(0.1),
+      },
+      '14/s, backlog 2, 60 ms': { ...daemon(4, 2, 14, 'exponential(0.24)'), ...away(0.06) },
+    },
+  ),
+}
+
 const partitioned = (sites: string, at: number, duration: number): Setting => ({
   ...three,
   'network.faults': `[{kind: partition, groups: [${sites}], at: ${at}s, for: ${duration}s}]`,
@@ -541,6 +568,7 @@ export const realPrograms = {
   busy,
   etcd,
   replies,
+  overflow,
   partition,
   restart,
   deadline,
