@@ -24,6 +24,7 @@ const copyable = [
   'framework/network/sending',
   'framework/network/site-fault',
   'framework/network/stated',
+  'framework/network/timer-wheel',
   'framework/parameters/data/traced',
   'framework/parameters/faults/up-and-down',
   'framework/policies/',

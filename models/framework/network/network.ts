@@ -7,6 +7,7 @@
  * - `layout.ts` places the hosts and finds routes, and `routes.ts` spreads traffic over equal ones.
  * - `levels.ts` and `packets.ts` carry the messages, and `transfers.ts` takes long ones through faults. `tcp/` keeps
  *   them in order on connections. `sending.ts` has the sockets of clients, and the withdrawal of a message.
+ *   `timer-wheel.ts` rounds time-outs as Linux does.
  * - `site-fault.ts` is a fault, which `faults.ts` reads and `check-faults.ts` checks. `chosen-hosts.ts` finds its
  *   hosts, and `inject.ts` schedules it.
  * - `links.ts` finds overloaded links. `coarseness.ts` and `head-of-line.ts` find a level that does not fit, so
