@@ -24,7 +24,7 @@ class Lab:
         """`latency(a, b)` is the time from one host to another, s."""
         self.latency, self.loss, self.draws = latency, 0, random.Random(f'loss {seed}')
         self.namespaces, self.tuns, self.in_flight, self.order = {}, {}, [], itertools.count()
-        self.delivered, self.lateness = 0, 0
+        self.timers, self.lateness = 0, 0
         # The bandwidth of each uplink, bit/s, and the time until which it is busy. Its queue has no limit.
         self.upload, self.busy_until = math.inf, [0] * hosts
         # These hosts cannot reach each other.
@@ -81,9 +81,13 @@ class Lab:
 
     def deliver(self):
         due, _, to, packet = heapq.heappop(self.in_flight)
-        self.delivered += 1
-        self.lateness += now() - due
+        self.note_lateness(due)
         os.write(self.tuns[to], packet)
+
+    def note_lateness(self, due: float) -> None:
+        """A timer has just expired."""
+        self.timers += 1
+        self.lateness += now() - due
 
 
 async def poisson(rate, until, seed):
@@ -113,7 +117,7 @@ def drive(version, measure):
         # The timers of epoll have whole milliseconds, and those of select microseconds.
         loop = asyncio.SelectorEventLoop(selectors.SelectSelector())
         lab, metrics = loop.run_until_complete(asyncio.wait_for(measure(run), run['horizon'] + 60))
-        lines = [{'id': run['id'], **metrics}, {'lateness': lab.lateness / max(1, lab.delivered)}]
+        lines = [{'id': run['id'], **metrics}, {'lateness': lab.lateness / lab.timers}]
         os.write(1, ''.join(json.dumps(line) + '\n' for line in lines).encode())
 
     print(json.dumps({'version': version}), flush=True)

@@ -38,6 +38,8 @@ const grpc: Driver = {
   atOnce: 24,
 }
 
+const sockets: Driver = { command: [python, '-B', 'sockets.py'], needs: 'python3 and /dev/net/tun', isUrgent: true }
+
 const connection: Driver = {
   command: [python, '-B', 'connection.py'],
   needs: 'python3 and /dev/net/tun',
@@ -55,7 +57,7 @@ const restart: Driver = {
 const drivers: Record<ProgramName, Driver> = {
   // Each swarm takes a few per cent of a core.
   libtorrent: { command: [python, 'swarms.py'], needs: 'python3-libtorrent', atOnce: 24 },
-  sockets: { command: ['java', 'Sockets.java'], needs: 'default-jdk-headless' },
+  sockets,
   java: { command: ['java', 'Pools.java'], needs: 'default-jdk-headless' },
   grpc,
   tcp: { command: [python, 'tcp.py'], needs: 'python3 and /dev/net/tun', atOnce: 15 },
@@ -63,7 +65,7 @@ const drivers: Record<ProgramName, Driver> = {
   busy: { ...connection, command: [...connection.command, 'joined'], atOnce: 5 },
   etcd,
   replies: { command: [python, '-B', 'replies.py'], needs: 'python3 and /dev/net/tun', atOnce: 13, isUrgent: true },
-  overflow: { command: [python, '-B', 'overflow.py'], needs: 'python3 and /dev/net/tun', isUrgent: true },
+  overflow: sockets,
   partition: etcd,
   restart,
   deadline: restart,

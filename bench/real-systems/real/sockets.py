@@ -1,4 +1,4 @@
-"""A thread pool whose listen backlog overflows, on loopback or behind the relay.
+"""A thread pool with a small listen backlog, on loopback or behind the relay.
 
 See programs.ts for what it reads and prints. Clients and server are threads, so the event loop only relays packets.
 """
@@ -6,13 +6,11 @@ import asyncio, contextlib, math, platform, random, re, socket, statistics, thre
 from collections.abc import Callable
 from lab import Lab, address, drive, now, poisson
 
-SERVER = (address(1), 7000)
+PORT = 7000
+# Clients then send from 127.0.0.1. With one address for both ends, the round-trip times that the kernel caches for the
+# server's sockets, which include the stalls, would lengthen the time-outs of the clients.
+LOOPBACK = '127.0.0.2'
 MESSAGE = bytes(100)
-
-
-def sleep(distribution: str, draws: random.Random) -> None:
-    name, mean = re.fullmatch(r'(deterministic|exponential)\((.*)\)', distribution).groups()
-    time.sleep(float(mean) * (draws.expovariate(1) if name == 'exponential' else 1))
 
 
 def start_thread(task: Callable[[], None]) -> None:
@@ -20,12 +18,12 @@ def start_thread(task: Callable[[], None]) -> None:
     threading.Thread(target=task, daemon=True).start()
 
 
-def request(connect_timeout: float | None) -> bool:
+def request(server: tuple[str, int], connect_timeout: float | None) -> bool:
     """Whether the reply has come."""
     try:
         with socket.socket() as connection:
             connection.settimeout(connect_timeout)
-            connection.connect(SERVER)
+            connection.connect(server)
             connection.settimeout(None)
             connection.sendall(MESSAGE)
             return connection.recv(len(MESSAGE)) == MESSAGE
@@ -36,32 +34,41 @@ def request(connect_timeout: float | None) -> bool:
 async def measure(run: dict) -> tuple[Lab, dict[str, float]]:
     lab, draws = Lab(2, lambda a, b: run.get('network.latency', 0), run['seed']), random.Random(f'times {run["seed"]}')
     start, end = now() + run['warmUp'], now() + run['horizon']
+    is_remote = 'network.latency' in run
+    server = (address(1) if is_remote else LOOPBACK, PORT)
     times, failures = [], []
+
+    def sleep(distribution: str) -> None:
+        name, mean = re.fullmatch(r'(deterministic|exponential)\((.*)\)', distribution).groups()
+        duration = float(mean) * (draws.expovariate(1) if name == 'exponential' else 1)
+        due = now() + duration
+        time.sleep(duration)
+        lab.note_lateness(due)
 
     def serve() -> None:
         while True:
             with contextlib.suppress(ConnectionError), listener.accept()[0] as connection:
                 if connection.recv(len(MESSAGE)):
-                    sleep(run['blocking'], draws)
+                    sleep(run['blocking'])
                     connection.sendall(MESSAGE)
 
     def ask() -> None:
         """As in the model, a request counts if it ends in the measured time."""
         began = now()
-        outcomes = times if request(run.get('connectTimeout')) else failures
+        outcomes = times if request(server, run.get('connectTimeout')) else failures
         if start < now() < end:
             outcomes.append(now() - began)
 
     def closed_loop() -> None:
         while now() < end:
-            sleep(run['think'], draws)
+            sleep(run['think'])
             ask()
 
     lab.enter(1)
-    listener = socket.create_server(SERVER, backlog=run['backlog'])
+    listener = socket.create_server(server, backlog=run['backlog'])
     for _ in range(run['poolSize']):
         start_thread(serve)
-    lab.enter(0 if 'network.latency' in run else 1)
+    lab.enter(0 if is_remote else 1)
     for _ in range(run.get('clients', 0)):
         start_thread(closed_loop)
     if 'arrivalRate' in run:
