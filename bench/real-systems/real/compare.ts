@@ -8,6 +8,7 @@ import { simulate } from '../../../models/framework/index.ts'
 import type { Measured } from '../../../models/framework/real-programs/measured.ts'
 import { type ProgramName, realPrograms, type RealSetting } from '../../../models/framework/real-programs/settings.ts'
 import calls from './calls.ts'
+import oneHost from './one-host.ts'
 import type { RealRuns, Values } from './programs.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
 
@@ -54,6 +55,7 @@ export function summarise(name: ProgramName, { version, values }: RealRuns): Mea
 
 /** A system has the parameter `faults` only if it is made with some. */
 async function modelOf(name: string, { parameters }: RealSetting): Promise<Model> {
+  if (name === oneHost.name) return oneHost as Model
   if (name === calls.name) return calls as Model
   const model = await loadModel(name)
   if (!('faults' in parameters)) return model

@@ -27,6 +27,11 @@ export interface Socket {
   /** The host of the client. */
   readonly client: number
   readonly synWait: SynWait
+  /**
+   * Runs when a SYN of its first handshake reaches the server, which may drop it. Default: all are answered.
+   * @param tries the earlier SYNs of the connection
+   */
+  answersSyn?: (tries: number) => boolean
   /** Whether the next message of the client must wait for a handshake. */
   needsHandshake: boolean
   /** Its two directions, which belong to `Connections`. */

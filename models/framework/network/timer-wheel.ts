@@ -20,3 +20,11 @@ export function onTimerWheel(timeout: number, now: number, tick: number): number
   while (timeout >= stepsPerLevel * step) step *= levelFactor
   return (Math.floor((now + timeout) / step + roundingMargin) + 1) * step - now
 }
+
+/**
+ * A time as the kernel keeps it: rounded up to its ticks, s.
+ * @param tick of the kernel, s; 0: exact timers
+ * @source `usecs_to_jiffies` of Linux, which `__tcp_set_rto` applies to the retransmission time-out before it doubles
+ */
+export const inWholeTicks = (time: number, tick: number): number =>
+  tick === 0 ? time : tick * Math.ceil(time / tick - roundingMargin)

@@ -50,17 +50,10 @@ describe('a server like Linux', () => {
     expect((await run({ ...crowded, clients: 2, connectTimeout: 1 }, 10)).rejection).toBe(0)
   })
 
-  it('warns of the handshake once clients have repeated their SYNs in vain, and of a run that ends before', async () => {
-    const model = await loadModel('servers/organisation')
-    const subjects = (given: Given, horizon: number) =>
-      simulate(model, {
-        parameters: { like: 'linux', poolSize: 1, ...crowded, ...given },
-        warmUp: 0,
-        horizon,
-      }).remarks?.map(({ subject }) => subject)
-    expect(subjects({}, 140)).toContain('like')
-    expect(subjects({}, 100)).toContain('run length')
-    expect(subjects({ connectTimeout: 0.7 }, 140) ?? []).not.toContain('like')
+  it('warns of a run that ends before its clients give up', async () => {
+    const parameters = { like: 'linux', poolSize: 1, ...crowded }
+    const { remarks } = simulate(await loadModel('servers/organisation'), { parameters, warmUp: 0, horizon: 100 })
+    expect(remarks?.map(({ subject }) => subject)).toContain('run length')
   })
 })
 

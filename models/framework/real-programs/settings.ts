@@ -115,9 +115,6 @@ const closedLoop = (poolSize: number, backlog: number, clients: number, think: n
   think: `exponential(${think})`,
   blocking,
 })
-/** Whether so many clients repeat their SYNs that the handshakes often overlap, which the model leaves out. */
-const collides = ({ clients = 0, connectTimeout }: Setting): boolean =>
-  Number(clients) > 20 && connectTimeout !== once.connectTimeout
 
 const sockets: RealProgram = {
   product: 'Linux sockets',
@@ -148,7 +145,7 @@ const sockets: RealProgram = {
       },
       '40 clients': closedLoop(2, 3, 40, 0.05, 'exponential(0.5)'),
     },
-  ).map((setting) => ({ ...setting, showsLimit: collides(setting.parameters) })),
+  ),
 }
 
 const pool = (coreThreads: number, threads: number, arrivalRate: number, work: number): Setting => ({
@@ -449,7 +446,7 @@ const overflow: RealProgram = {
       },
       '14/s, backlog 2, 60 ms': { ...daemon(4, 2, 14, 'exponential(0.24)'), ...away(0.06) },
     },
-  ),
+  ).map((setting) => ('network.latency' in setting.parameters ? { ...setting, model: 'bench/one-host' } : setting)),
 }
 
 const partitioned = (sites: string, at: number, duration: number): Setting => ({

@@ -44,6 +44,8 @@ export interface Connection {
   wait: number
   /** When it was counted among the arrivals, s. */
   countedAt: number
+  /** Whether the backlog has dropped a SYN of its socket. */
+  hasDroppedSyn: boolean
   isClosedAtClient: boolean
   /** Whether the server knows that the client wants nothing more of it. */
   isAbandoned: boolean

@@ -8,6 +8,7 @@
  * This file has the metrics and connects the clients to the server. Read on in this order:
  * - `architectures.ts` has the table of architectures: how many connections each accepts, and which threads it has.
  * - `server.ts` runs any of them. `accept` has what accepting costs, and `computed` which thread blocks.
+ * - `half-open.ts` has the connections of Linux that find the backlog full at the end of their handshake.
  * - `clients.ts` opens connections, and `connection.ts` has the state of a connection. `sockets.ts` carries the
  *   messages over a network, whose faults can break connections.
  * - `parameters.ts` has the parameters and the preset for Linux. `lanes.ts` shows connections in the explorer.
@@ -16,8 +17,6 @@
  * @module
  */
 import { ProcessorSharing } from '../../../engine/index.ts'
-import type { Remark } from '../../framework/metrics/remarks.ts'
-import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import { openLoopHosts } from '../../framework/network/keys.ts'
 import { defineModel } from '../../framework/model/definition.ts'
 import { jainIndex } from '../../algorithms/formulas/fairness.ts'
@@ -25,15 +24,7 @@ import { closedForms } from '../../algorithms/formulas/closed-forms.ts'
 import { processesOn } from '../../algorithms/hosts/host-process.ts'
 import { slowedClients } from '../../algorithms/hosts/stated-faults.ts'
 import { Clients } from './clients.ts'
-import {
-  closedClients,
-  dependsOn,
-  mayLose,
-  type Organisation,
-  parameters,
-  repeatsSyn,
-  effective,
-} from './parameters.ts'
+import { closedClients, dependsOn, mayLose, type Organisation, parameters, effective } from './parameters.ts'
 import { presentation } from './presentation.ts'
 import { makeServer } from './server.ts'
 import { covered, jobTimes, load, pace, slow, steadyState, withMissesByClass } from './theory.ts'
@@ -47,12 +38,6 @@ import {
   withSuccess,
 } from '../../algorithms/clients/workload-keys.ts'
 import { unbuildable } from './architectures.ts'
-
-const handshakesRace: Remark = {
-  kind: 'unrealistic',
-  subject: 'like',
-  text: 'The backlog overflows for so long that clients give up. In Linux, overlapping handshakes then leave some connections stalled, which the model omits. With all clients on one host, the real mean response was up to 1.4 times as long, the p99 up to 6 times, and the rejections up to 1.4 times as many: see docs/accuracy.md.',
-}
 
 export default defineModel({
   name: 'servers/organisation',
@@ -167,8 +152,6 @@ export default defineModel({
     const processes = processesOn(network)
     const server = makeServer(sim, p, cores, processes?.(network!.host('server')))
     const { replies, account, broken, workload } = new Clients(sim, p, server, network, processes)
-    if (p.like === 'linux' && repeatsSyn(p))
-      onRunEnd(sim, { remarks: () => (server.refused.count > 0 ? [handshakesRace] : []) })
     // A connection from the warm-up may still repeat its SYN in a window in which no new connection arrives.
     const perConnection = (count: number): number | undefined =>
       server.arrivals.count === 0 ? undefined : count / server.arrivals.count

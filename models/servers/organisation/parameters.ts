@@ -185,7 +185,7 @@ export const parameters = withPresets(ownParameters, {
       'before Linux 6.5': 'synLinear: 0, synRetries: 6',
     },
     omits:
-      'The backlog takes a connection with its first request, so the queue cannot fill up between a SYN and the final acknowledgement. SYN cookies, and the limit of 120 s on a time-out.',
+      'tcp_abort_on_overflow, TCP_DEFER_ACCEPT, and the limit of 120 s on the time-out of a SYN. The final ACK of a handshake arrives with the whole first request.',
   },
 })
 

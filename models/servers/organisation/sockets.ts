@@ -3,20 +3,25 @@
  * every request without a connection. If a request, a reply or a reset is lost, both ends close after `brokenAfter`.
  * Over TCP each connection begins with a handshake and a cold window. Over datagrams it needs neither, and if its
  * client repeats SYNs, then what meets a cut is sent again as TCP would send it.
+ * Under `like: linux` the backlog also sees the SYNs of the handshake, and each host has a timer wheel of its own.
+ * A client without latency counts as on loopback, as it does without a network.
  */
 import type { Clock, Processes } from '../../algorithms/hosts/host-process.ts'
 import type { ModelNetwork } from '../../framework/model/definition.ts'
 import type { Connection } from './connection.ts'
+import { segmentRetries } from './half-open.ts'
 import { type Organisation, repeatsSyn } from './parameters.ts'
 import { type Peer, synWait } from './server.ts'
 import type { SynWait } from '../../framework/network/sending.ts'
 import { longestTimeout, tcpOptions } from '../../framework/network/constants.ts'
+import { getOrInsert } from '../../framework/values/maps.ts'
 import type { DropReason } from '../../../engine/index.ts'
 
-/** What each end does on learning that a connection is broken. It may learn so more than once. */
 interface Ends {
+  /** What each end does on learning that a connection is broken. It may learn so more than once. */
   atClient(connection: Connection): void
   atServer(connection: Connection): void
+  answersSyn(connection: Connection, tries: number): boolean
 }
 
 /**
@@ -26,9 +31,11 @@ interface Ends {
  */
 const sendBuffer = 2 * tcpOptions.initialWindow * 2304
 
-/** Linux sends a segment again up to 15 times: tcp_retries2. */
+/** A host has booted at a random time up to this long before the run, s. */
+const longestUptime = 86_400
+
 const retransmissionWait: SynWait = (tries) =>
-  tries > 15 ? undefined : Math.min(tcpOptions.minTimeout * (1 << tries), longestTimeout)
+  tries > segmentRetries ? undefined : Math.min(tcpOptions.minTimeout * (1 << tries), longestTimeout)
 
 export class Sockets {
   private readonly network: ModelNetwork
@@ -36,6 +43,8 @@ export class Sockets {
   private readonly processes: Processes | undefined
   private readonly ends: Ends
   private readonly serverHost: number
+  /** By host: the clock of its kernel when the run began, s. */
+  private readonly uptimes = new Map<number, number>()
 
   constructor(network: ModelNetwork, p: Organisation, processes: Processes | undefined, ends: Ends) {
     this.network = network
@@ -51,12 +60,19 @@ export class Sockets {
    */
   open(connection: Connection): Peer {
     const { network, p, serverHost } = this
-    connection.socket = network.connect(connection.host, repeatsSyn(p) ? this.synWaits() : undefined)
+    const isRemoteLinux = p.like === 'linux' && network.latency(connection.host, serverHost) > 0
+    const uptime = isRemoteLinux ? this.uptimeOf(connection.host) : 0
+    const waits = isRemoteLinux || repeatsSyn(p) ? this.synWaits(uptime) : undefined
+    connection.socket = network.connect(connection.host, waits)
+    if (isRemoteLinux && connection.socket !== undefined)
+      connection.socket.answersSyn = (tries) => this.ends.answersSyn(connection, tries)
     this.processes?.(connection.host).hold(connection, () => {
       this.ends.atClient(connection)
       this.reset(connection, connection.host, serverHost, this.ends.atServer)
     })
     return {
+      uptime,
+      latency: () => this.latencyOf(connection),
       isGone: () => connection.isClosedAtClient,
       isHeard: () => network.hostAt(serverHost).isUp && network.isConnected(connection.host, serverHost),
       // A pool sends no faster than its uplink allows. The admitted connections show the load offered to the uplink.
@@ -67,16 +83,17 @@ export class Sockets {
         connection.close = undefined
         this.resetClient(connection)
       },
+      timeOut: () => this.failToConnect(connection),
     }
   }
 
-  /** The first request stands for the SYN as well, so the kernel of the server takes it. */
+  /** The first request brings its connection into the backlog, so the kernel of the server takes it. */
   sendRequest(connection: Connection, onArrival: () => void): void {
     const { network } = this
     const { record } = network
     const { host, socket } = connection
     const isFirst = onArrival === connection.onFirstRequest
-    const waits = isFirst ? this.synWaits() : retransmissionWait
+    const waits = isFirst ? this.synWaits(connection.session.peer!.uptime) : retransmissionWait
     const arrived = (): void => {
       record?.keep(connection)
       onArrival()
@@ -85,7 +102,7 @@ export class Sockets {
       const isOpen = !connection.isClosedAtClient && network.hostAt(host).isUp
       if (!isOpen) this.breakLater(connection)
       else if (reason === 'host down') this.resetClient(connection)
-      else if (socket?.needsHandshake === true) this.failToConnect(connection)
+      else if (socket?.needsHandshake === true) this.endHandshake(connection)
       else if (!this.isRepeated(reason)) this.breakLater(connection)
       else this.repeat(connection, waits, tries, send, () => this.failToConnect(connection))
     }
@@ -134,15 +151,25 @@ export class Sockets {
     return this.processes?.(host) ?? this.network.sim
   }
 
+  private uptimeOf(host: number): number {
+    return getOrInsert(this.uptimes, host, () => this.network.sim.stream('uptime').uniform(0, longestUptime))
+  }
+
+  /** From the client to the server, s; 0 while there is no route. */
+  private latencyOf({ host }: Connection): number {
+    const latency = this.network.latency(host, this.serverHost)
+    return latency < Infinity ? latency : 0
+  }
+
   /** The waits of a client that sends its first SYN now. */
-  private synWaits(): SynWait {
+  private synWaits(uptime: number): SynWait {
     const { p } = this
     const { sim } = this.network
     const givesUpAt = sim.now + p.connectTimeout
     return (tries) =>
       tries > p.synRetries || sim.now >= givesUpAt
         ? undefined
-        : Math.min(synWait(p, tries, sim.now), givesUpAt - sim.now)
+        : Math.min(synWait(p, tries, uptime + sim.now), givesUpAt - sim.now)
   }
 
   /** Whether a datagram that has been dropped is sent again. */
@@ -167,6 +194,12 @@ export class Sockets {
       else if (waits(tries + 1) === undefined) giveUp()
       else send(tries + 1)
     })
+  }
+
+  /** No SYN has been answered. If a full backlog has dropped one, the connection counts as refused. */
+  private endHandshake(connection: Connection): void {
+    if (!connection.hasDroppedSyn) return this.failToConnect(connection)
+    this.clockOf(connection.host).schedule(0, () => connection.isClosedAtClient || connection.session.onRefused())
   }
 
   /** The client has given up, and knows it at once. */

@@ -9,8 +9,9 @@ import { erlangWait, sharingResponse } from '../../framework/formulas/erlang.ts'
 import { pollaczekKhinchine } from '../../algorithms/formulas/pollaczek-khinchine.ts'
 import { terminalThroughput } from '../../algorithms/formulas/terminals.ts'
 import { equilibrium } from '../../algorithms/formulas/markov-chain.ts'
-import { messageLoss } from '../../framework/network/stated.ts'
+import { hasNetwork, messageLoss } from '../../framework/network/stated.ts'
 import { closedClients, type Organisation, repeatsSyn, effective } from './parameters.ts'
+import { cookieLife } from './half-open.ts'
 import { synWait } from './server.ts'
 import { type ArchitectureName, daemonCount, residents, threadsOf, uses } from './architectures.ts'
 import { whereCovered } from '../../algorithms/formulas/covered-choices.ts'
@@ -237,7 +238,11 @@ function givingUp(p: Organisation): readonly SlowTime[] {
   if (!p.lastSynWaits || !overflows || workers(p) + p.backlog === Infinity) return []
   let time = 0
   for (let tries = 0; tries <= p.synRetries; tries++) time += synWait(p, tries, time)
-  return [keptFor('the time until a client gives up', Math.min(time, p.connectTimeout))]
+  const halfOpen = p.like === 'linux' && (repeatsSyn(p) || hasNetwork(p))
+  return [
+    keptFor('the time until a client gives up', Math.min(time, p.connectTimeout)),
+    ...(halfOpen ? [keptFor('the life of a half-open connection', cookieLife)] : []),
+  ]
 }
 
 /** A lower bound on the offered load. Faults may take any share of the requests, and a crash empties the backlog. */

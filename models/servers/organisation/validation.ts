@@ -265,4 +265,5 @@ export default [
     .gives({ throughput: (1 - 1000 * 325e-6) / (1 / 130 - 325e-6) }),
   ...workloadClaims({ think: 0, organisation: 'iterative', arrivalRate: 50, blocking: 0 }, 'cpu'),
   ...claimsOfProgram('sockets'),
+  ...claimsOfProgram('overflow'),
 ]

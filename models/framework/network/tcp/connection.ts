@@ -17,7 +17,7 @@ import type { NetworkSettings } from '../keys.ts'
 import type { Layout } from '../layout.ts'
 import type { OnLinks, Recorder } from '../record/recorder.ts'
 import type { Level } from '../levels.ts'
-import type { SynWait, Withdrawal } from '../sending.ts'
+import type { Socket, Withdrawal } from '../sending.ts'
 import type { OnDropped } from '../transfers.ts'
 
 /** The most messages that one connection can hold. */
@@ -130,7 +130,7 @@ export abstract class Connection<Message extends Written = Written> {
    * @param onOpen runs when the answer arrives
    * @source `tcp_init_transfer` of Linux, for the window of one segment after two or more repeated SYNs
    */
-  dial(synWait: SynWait, onOpen: () => void): void {
+  dial({ synWait, answersSyn }: Pick<Socket, 'synWait' | 'answersSyn'>, onOpen: () => void): void {
     const { sim, from, to } = this
     let timer: EventHandle
     const answered = (tries: number): void => {
@@ -144,7 +144,7 @@ export abstract class Connection<Message extends Written = Written> {
     }
     const answer = (tries: number): void => {
       if (this.network.faults?.machines.isUp(to) === false) this.close('host down')
-      else this.sendHeader(to, from, () => answered(tries))
+      else if (answersSyn?.(tries) !== false) this.sendHeader(to, from, () => answered(tries))
     }
     const sendSyn = (tries: number): void => {
       const wait = synWait(tries)

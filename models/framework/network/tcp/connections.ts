@@ -27,6 +27,8 @@ import { frameBytes, Multiplexer } from './multiplexer.ts'
 /** Up to this number of lasting connections, cold ones are kept, so that they need not be made again. */
 const keptCold = 10_000
 
+const usualOpening = { synWait: usualSynWait }
+
 /** The two directions of a socket. */
 interface Streams {
   forth: Connection | undefined
@@ -111,7 +113,7 @@ export class Connections {
     const lives = this.livesOf(from, to)
     this.lasting.set(this.keyOf(from, to), connection)
     if ((this.handshakes.get(pair) ?? 0) !== lives)
-      connection.dial(usualSynWait, () => this.handshakes.set(pair, lives))
+      connection.dial(usualOpening, () => this.handshakes.set(pair, lives))
     return connection
   }
 
@@ -122,11 +124,11 @@ export class Connections {
     let stream = streams[way]
     if (stream?.isAlive !== true) {
       const dials = way === 'forth' && (socket.needsHandshake || stream !== undefined)
-      const synWait = stream === undefined ? socket.synWait : usualSynWait
+      const opening = stream === undefined ? socket : usualOpening
       stream = streams[way] = this.make(from, to, this.release, streams[way === 'forth' ? 'back' : 'forth'])
       if (dials) {
         streams.back = undefined
-        stream.dial(synWait, () => (socket.needsHandshake = false))
+        stream.dial(opening, () => (socket.needsHandshake = false))
       }
     }
     if (this.network.faults !== undefined) this.busy.add(stream)
