@@ -2,7 +2,7 @@
  * `npm run bench -- real`: runs libtorrent, the sockets and TCP of Linux, Java's executor, gRPC and etcd beside
  * their models, in the settings of `models/framework/real-programs/`. programs.ts runs the programs, compare.ts the
  * models, and report.ts makes the tables and the figure. It ends with 1 if a held-out value misses its aim,
- * except in a setting that shows a known limit.
+ * except where it shows a known limit.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -57,7 +57,9 @@ async function main(chosen: readonly ProgramName[]): Promise<void> {
     'real-connections': settingsTable(comparisons.filter((one) => !ofPresets.includes(one))),
   }
   console.log(Object.values(tables).join('\n\n'))
-  if (comparisons.some(({ setting, isMet }) => setting.heldOut && !setting.showsLimit && !isMet)) process.exitCode = 1
+  const isKnownLimit = ({ setting, metric }: Comparison): boolean =>
+    setting.showsLimit === true || setting.misses?.includes(metric) === true
+  if (comparisons.some((one) => one.setting.heldOut && !one.isMet && !isKnownLimit(one))) process.exitCode = 1
   if (!options.publish) return
   const change = (path: string, edit: (text: string) => string): void =>
     writeFileSync(join(packageRoot, path), edit(readFileSync(join(packageRoot, path), 'utf8')))

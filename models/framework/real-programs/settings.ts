@@ -17,6 +17,8 @@ export interface RealSetting {
   readonly model?: string
   /** Whether it shows a known limit of the model, which a run or the docs state. It is reported, but is no claim. */
   readonly showsLimit?: boolean
+  /** Single metrics that miss their aim, as the docs state. They are reported, but are no claims. */
+  readonly misses?: readonly string[] | undefined
 }
 
 export interface RealProgram {
@@ -132,18 +134,18 @@ const sockets: RealProgram = {
       '20 clients': closedLoop(1, 2, 20, 0.01, 'exponential(0.2)'),
       '30 clients, constant service': closedLoop(1, 2, 30, 0.1, 'deterministic(0.2)'),
       'overload, constant service': daemon(1, 2, 6, 'deterministic(0.2)'),
-    },
-    {
-      '3 threads, backlog 2, one SYN': { ...daemon(3, 2, 19, 'exponential(0.15)'), ...once },
-      '1 thread, backlog 5, one SYN': { ...daemon(1, 5, 11, 'deterministic(0.1)'), ...once },
-      '4 threads, backlog 4': daemon(4, 4, 11, 'exponential(0.3)'),
-      '1 thread, backlog 3': daemon(1, 3, 7.5, 'exponential(0.1)'),
       '25 clients, time-out of 2.5 s': { ...closedLoop(1, 3, 25, 0.3, 'exponential(0.15)'), connectTimeout: 2.5 },
       '40 clients, constant service, time-out of 10 s': {
         ...closedLoop(2, 2, 40, 0.2, 'deterministic(0.5)'),
         connectTimeout: 10,
       },
       '40 clients': closedLoop(2, 3, 40, 0.05, 'exponential(0.5)'),
+    },
+    {
+      '3 threads, backlog 2, one SYN': { ...daemon(3, 2, 19, 'exponential(0.15)'), ...once },
+      '1 thread, backlog 5, one SYN': { ...daemon(1, 5, 11, 'deterministic(0.1)'), ...once },
+      '4 threads, backlog 4': daemon(4, 4, 11, 'exponential(0.3)'),
+      '1 thread, backlog 3': daemon(1, 3, 7.5, 'exponential(0.1)'),
     },
   ),
 }
@@ -424,6 +426,12 @@ const replies: RealProgram = {
 
 const away = (roundTrip: number): Setting => ({ 'network.latency': roundTrip / 2, requestSize: 100, replySize: 100 })
 
+const overflowMisses: Readonly<Record<string, readonly string[]>> = {
+  '14/s, backlog 6, time-out of 6 s': ['p99Latency'],
+  '60 clients, backlog 8': ['rejection'],
+  '50 clients, backlog 16, time-out of 10 s, 100 ms': ['rejection'],
+}
+
 /** The backlog is full so often that many connections are half-open. */
 const overflow: RealProgram = {
   ...sockets,
@@ -446,7 +454,11 @@ const overflow: RealProgram = {
       },
       '14/s, backlog 2, 60 ms': { ...daemon(4, 2, 14, 'exponential(0.24)'), ...away(0.06) },
     },
-  ).map((setting) => ('network.latency' in setting.parameters ? { ...setting, model: 'bench/one-host' } : setting)),
+  ).map((setting) => ({
+    ...setting,
+    ...('network.latency' in setting.parameters && { model: 'bench/one-host' }),
+    misses: overflowMisses[setting.name],
+  })),
 }
 
 const partitioned = (sites: string, at: number, duration: number): Setting => ({

@@ -69,3 +69,12 @@ it.each(model.parameters.organisation.choices)('the server %s holds nothing afte
   const idle = runFor({ organisation, clients: 1 }, 1)['processes']
   expect(runFor(given, 70, 60)).toMatchObject({ concurrency: 0, processes: idle })
 })
+
+it('clients on many hosts stall as in a reference that was written without this simulator', { tags: 'long' }, () => {
+  const load = { arrivalRate: 120, blocking: 'exponential(10ms)', backlog: 4, connectTimeout: 2.5, timerTick: '4ms' }
+  const { meanLatency, p99Latency } = runFor({ ...load, 'network.latency': 0.02, replySize: 100 }, 615, 15)
+  // The reference gives 5.2 s and 64 s, and 2.8 s and 33 s if all clients share a timer wheel. The tolerances are the
+  // aims against the kernel.
+  expect(Math.abs(meanLatency! / 5.2 - 1)).toBeLessThan(0.15)
+  expect(Math.abs(p99Latency! / 64 - 1)).toBeLessThan(0.35)
+})
