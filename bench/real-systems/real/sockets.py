@@ -2,7 +2,7 @@
 
 See programs.ts for what it reads and prints. Clients and server are threads, so the event loop only relays packets.
 """
-import asyncio, contextlib, math, platform, random, re, socket, statistics, threading, time
+import asyncio, contextlib, math, os, platform, random, re, socket, statistics, threading, time
 from collections.abc import Callable
 from lab import Lab, address, drive, now, poisson
 
@@ -32,6 +32,10 @@ def request(server: tuple[str, int], connect_timeout: float | None) -> bool:
 
 
 async def measure(run: dict) -> tuple[Lab, dict[str, float]]:
+    # Each core has a timer wheel. With several, the SYNs of one tick would come in as many bursts, whose overlap on
+    # loopback depends on the machine and its load.
+    cores = sorted(os.sched_getaffinity(0))
+    os.sched_setaffinity(0, {cores[run['id'] % len(cores)]})
     lab, draws = Lab(2, lambda a, b: run.get('network.latency', 0), run['seed']), random.Random(f'times {run["seed"]}')
     start, end = now() + run['warmUp'], now() + run['horizon']
     is_remote = 'network.latency' in run
