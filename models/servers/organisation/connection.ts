@@ -1,6 +1,6 @@
 import type { Report } from './lanes.ts'
 import type { Organisation } from './parameters.ts'
-import type { Session } from './server.ts'
+import type { Session } from './session.ts'
 import type { RequestClass } from '../../algorithms/clients/workload.ts'
 import type { Socket } from '../../framework/network/sending.ts'
 

@@ -13,7 +13,7 @@ import type { HostProcess } from '../../algorithms/hosts/host-process.ts'
 import { longestTimeout, tcpOptions } from '../../framework/network/constants.ts'
 import { inWholeTicks, onTimerWheel } from '../../framework/network/timer-wheel.ts'
 import type { Organisation } from './parameters.ts'
-import type { Session } from './server.ts'
+import type { HalfOpen, Session } from './session.ts'
 
 /** The first time-out of a SYN-ACK, s: TCP_TIMEOUT_INIT. */
 const synAckTimeout = 1
@@ -34,19 +34,6 @@ export interface Listener {
   /** Puts a connection into the backlog, which has room. */
   enqueue(session: Session): void
   reset(session: Session): void
-}
-
-/** A connection whose final ACK has been dropped, until its first request reaches the server. */
-export interface HalfOpen {
-  readonly session: Session
-  /** From the client to the server, s. */
-  readonly latency: number
-  /** `queued`: in the SYN queue. `cookie`: the SYN queue was full, so the server keeps no state and has no timer. */
-  state: 'queued' | 'cookie' | 'established' | 'forgotten'
-  /** When its cookie, if it has one, expires, s. */
-  readonly cookieEnd: number
-  /** How often the server has repeated its SYN-ACK. */
-  synAcks: number
 }
 
 /** The half-open connections of one listening socket. */
