@@ -16,9 +16,15 @@ const roundingMargin = 1e-6
  */
 export function onTimerWheel(timeout: number, now: number, tick: number): number {
   if (tick === 0) return timeout
-  let step = tick
-  while (timeout >= stepsPerLevel * step) step *= levelFactor
+  const step = wheelStep(timeout, tick)
   return (Math.floor((now + timeout) / step + roundingMargin) + 1) * step - now
+}
+
+/** The step of the level that holds a time-out, s; 0 for exact timers. */
+export function wheelStep(timeout: number, tick: number): number {
+  let step = tick
+  while (step > 0 && timeout >= stepsPerLevel * step) step *= levelFactor
+  return step
 }
 
 /**

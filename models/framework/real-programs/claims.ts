@@ -18,9 +18,9 @@ export function claimsOfProgram(name: ProgramName, isClaimed = (_setting: string
   // All levels of a metric, such as `latency[site1]`, have its limit.
   const limitOf = (metric: string): number | undefined => limits[metric.split('[')[0]!]
   const claimed = settings.filter((setting) => setting.model === undefined && !setting.showsLimit)
-  return claimed.flatMap(({ name: setting, parameters, misses = [] }) => {
+  return claimed.flatMap(({ name: setting, parameters }) => {
     const judged = Object.entries(values[setting]!).filter(
-      ([metric]) => limitOf(metric) !== undefined && !misses.includes(metric) && isClaimed(setting, metric),
+      ([metric]) => limitOf(metric) !== undefined && isClaimed(setting, metric),
     )
     if (judged.length === 0) return []
     const tolerances = judged.map(([metric, [mean, halfWidth]]): [string, MetricTolerance] => {

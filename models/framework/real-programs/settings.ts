@@ -17,8 +17,8 @@ export interface RealSetting {
   readonly model?: string
   /** Whether it shows a known limit of the model, which a run or the docs state. It is reported, but is no claim. */
   readonly showsLimit?: boolean
-  /** Single metrics that miss their aim, as the docs state. They are reported, but are no claims. */
-  readonly misses?: readonly string[] | undefined
+  /** Single metrics that miss their aim, as the docs state. */
+  readonly misses?: readonly string[]
 }
 
 export interface RealProgram {
@@ -38,6 +38,9 @@ const halves = (developed: Record<string, Setting>, heldOut: Record<string, Sett
   ...Object.entries(developed).map(([name, parameters]) => ({ name, parameters, heldOut: false })),
   ...Object.entries(heldOut).map(([name, parameters]) => ({ name, parameters, heldOut: true })),
 ]
+
+const withMisses = (name: string, misses: readonly string[], settings: RealSetting[]): RealSetting[] =>
+  settings.map((setting) => (setting.name === name ? { ...setting, misses } : setting))
 
 /** Marks one setting as showing a limit. */
 const withLimit = (name: string, settings: RealSetting[]): RealSetting[] =>
@@ -124,29 +127,33 @@ const sockets: RealProgram = {
   common: { like: 'linux', organisation: 'pool', cpu: 'deterministic(0)' },
   run: { warmUp: 15, horizon: 615, replications: 8 },
   limits: { rejection: 0.1, p99Latency: 0.25, meanLatency: 0.1 },
-  settings: halves(
-    {
-      '1 thread, backlog 1, one SYN': { ...daemon(1, 1, 4, 'deterministic(0.2)'), ...once },
-      '2 threads, backlog 3, one SYN': { ...daemon(2, 3, 10, 'exponential(0.2)'), ...once },
-      '1 thread, backlog 2': daemon(1, 2, 4, 'deterministic(0.2)'),
-      '2 threads, backlog 1': daemon(2, 1, 8, 'deterministic(0.2)'),
-      '30 clients, one SYN': { ...closedLoop(2, 4, 30, 0.1, 'exponential(0.2)'), ...once },
-      '20 clients': closedLoop(1, 2, 20, 0.01, 'exponential(0.2)'),
-      '30 clients, constant service': closedLoop(1, 2, 30, 0.1, 'deterministic(0.2)'),
-      'overload, constant service': daemon(1, 2, 6, 'deterministic(0.2)'),
-      '25 clients, time-out of 2.5 s': { ...closedLoop(1, 3, 25, 0.3, 'exponential(0.15)'), connectTimeout: 2.5 },
-      '40 clients, constant service, time-out of 10 s': {
-        ...closedLoop(2, 2, 40, 0.2, 'deterministic(0.5)'),
-        connectTimeout: 10,
+  settings: withMisses(
+    '4 threads, backlog 4',
+    ['meanLatency', 'p99Latency'],
+    halves(
+      {
+        '1 thread, backlog 1, one SYN': { ...daemon(1, 1, 4, 'deterministic(0.2)'), ...once },
+        '2 threads, backlog 3, one SYN': { ...daemon(2, 3, 10, 'exponential(0.2)'), ...once },
+        '1 thread, backlog 2': daemon(1, 2, 4, 'deterministic(0.2)'),
+        '2 threads, backlog 1': daemon(2, 1, 8, 'deterministic(0.2)'),
+        '30 clients, one SYN': { ...closedLoop(2, 4, 30, 0.1, 'exponential(0.2)'), ...once },
+        '20 clients': closedLoop(1, 2, 20, 0.01, 'exponential(0.2)'),
+        '30 clients, constant service': closedLoop(1, 2, 30, 0.1, 'deterministic(0.2)'),
+        'overload, constant service': daemon(1, 2, 6, 'deterministic(0.2)'),
+        '25 clients, time-out of 2.5 s': { ...closedLoop(1, 3, 25, 0.3, 'exponential(0.15)'), connectTimeout: 2.5 },
+        '40 clients, constant service, time-out of 10 s': {
+          ...closedLoop(2, 2, 40, 0.2, 'deterministic(0.5)'),
+          connectTimeout: 10,
+        },
+        '40 clients': closedLoop(2, 3, 40, 0.05, 'exponential(0.5)'),
       },
-      '40 clients': closedLoop(2, 3, 40, 0.05, 'exponential(0.5)'),
-    },
-    {
-      '3 threads, backlog 2, one SYN': { ...daemon(3, 2, 19, 'exponential(0.15)'), ...once },
-      '1 thread, backlog 5, one SYN': { ...daemon(1, 5, 11, 'deterministic(0.1)'), ...once },
-      '4 threads, backlog 4': daemon(4, 4, 11, 'exponential(0.3)'),
-      '1 thread, backlog 3': daemon(1, 3, 7.5, 'exponential(0.1)'),
-    },
+      {
+        '3 threads, backlog 2, one SYN': { ...daemon(3, 2, 19, 'exponential(0.15)'), ...once },
+        '1 thread, backlog 5, one SYN': { ...daemon(1, 5, 11, 'deterministic(0.1)'), ...once },
+        '4 threads, backlog 4': daemon(4, 4, 11, 'exponential(0.3)'),
+        '1 thread, backlog 3': daemon(1, 3, 7.5, 'exponential(0.1)'),
+      },
+    ),
   ),
 }
 
@@ -426,39 +433,33 @@ const replies: RealProgram = {
 
 const away = (roundTrip: number): Setting => ({ 'network.latency': roundTrip / 2, requestSize: 100, replySize: 100 })
 
-const overflowMisses: Readonly<Record<string, readonly string[]>> = {
-  '14/s, backlog 6, time-out of 6 s': ['p99Latency'],
-  '60 clients, backlog 8': ['rejection'],
-  '50 clients, backlog 16, time-out of 10 s, 100 ms': ['rejection'],
-}
-
 /** The backlog is full so often that many connections are half-open. */
 const overflow: RealProgram = {
   ...sockets,
   product: 'Linux backlog',
   limits: { rejection: 0.15, p99Latency: 0.35, meanLatency: 0.15 },
-  settings: halves(
-    {},
-    {
-      '14/s, backlog 6, time-out of 6 s': { ...daemon(2, 6, 14, 'exponential(0.2)'), connectTimeout: 6 },
-      '60 clients, backlog 8': closedLoop(3, 8, 60, 0.5, 'exponential(0.3)'),
-      '20/s, backlog 3, time-out of 3.5 s, 40 ms': {
-        ...daemon(1, 3, 20, 'exponential(0.06)'),
-        connectTimeout: 3.5,
-        ...away(0.04),
+  settings: withMisses(
+    '50 clients, backlog 16, time-out of 10 s, 100 ms',
+    ['rejection'],
+    halves(
+      {},
+      {
+        '14/s, backlog 6, time-out of 6 s': { ...daemon(2, 6, 14, 'exponential(0.2)'), connectTimeout: 6 },
+        '60 clients, backlog 8': closedLoop(3, 8, 60, 0.5, 'exponential(0.3)'),
+        '20/s, backlog 3, time-out of 3.5 s, 40 ms': {
+          ...daemon(1, 3, 20, 'exponential(0.06)'),
+          connectTimeout: 3.5,
+          ...away(0.04),
+        },
+        '50 clients, backlog 16, time-out of 10 s, 100 ms': {
+          ...closedLoop(2, 16, 50, 0.2, 'deterministic(0.25)'),
+          connectTimeout: 10,
+          ...away(0.1),
+        },
+        '14/s, backlog 2, 60 ms': { ...daemon(4, 2, 14, 'exponential(0.24)'), ...away(0.06) },
       },
-      '50 clients, backlog 16, time-out of 10 s, 100 ms': {
-        ...closedLoop(2, 16, 50, 0.2, 'deterministic(0.25)'),
-        connectTimeout: 10,
-        ...away(0.1),
-      },
-      '14/s, backlog 2, 60 ms': { ...daemon(4, 2, 14, 'exponential(0.24)'), ...away(0.06) },
-    },
-  ).map((setting) => ({
-    ...setting,
-    ...('network.latency' in setting.parameters && { model: 'bench/one-host' }),
-    misses: overflowMisses[setting.name],
-  })),
+    ).map((setting) => ('network.latency' in setting.parameters ? { ...setting, model: 'bench/one-host' } : setting)),
+  ),
 }
 
 const partitioned = (sites: string, at: number, duration: number): Setting => ({

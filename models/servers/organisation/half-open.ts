@@ -4,7 +4,7 @@
  * then, so its connect time-out is over. The client repeats its request, the server repeats its SYN-ACK, and each
  * repeat tries the backlog again. Once the kernel has forgotten the connection, the next repeat draws a reset.
  *
- * A connection comes here only when its final ACK is dropped, so the SYN queue leaves out handshakes that succeed.
+ * Over a network, a connection comes here only when its final ACK is dropped, so the SYN queue leaves out the rest.
  * Repeats are not messages: they take the latency of the path, and only a cut or a host that is down loses them.
  * @source `tcp_conn_request` in net/ipv4/tcp_input.c of Linux, and `tcp_check_req` in tcp_minisocks.c
  */
@@ -14,6 +14,7 @@ import { longestTimeout, tcpOptions } from '../../framework/network/constants.ts
 import { inWholeTicks, onTimerWheel } from '../../framework/network/timer-wheel.ts'
 import type { Organisation } from './parameters.ts'
 import type { HalfOpen, Session } from './session.ts'
+import type { KernelTimers } from './timers.ts'
 
 /** The first time-out of a SYN-ACK, s: TCP_TIMEOUT_INIT. */
 const synAckTimeout = 1
@@ -30,6 +31,7 @@ export const segmentRetries = 15
 
 /** What the SYN queue needs of its server. */
 export interface Listener {
+  readonly timers: KernelTimers
   isFull(session: Session): boolean
   /** Puts a connection into the backlog, which has room. */
   enqueue(session: Session): void
@@ -53,11 +55,27 @@ export class SynQueue {
     this.process = process
   }
 
+  /**
+   * Answers a SYN on loopback, where packets take no time but keep their order. So the final ACK comes after all SYNs
+   * that the timers of this tick repeat, and after the ACKs of the SYN-ACKs that they repeat.
+   * @param onAck is told whether the answer was a cookie
+   */
+  answerInBurst(onAck: (hasCookie: boolean) => void): void {
+    const hasCookie = this.isFull
+    if (!hasCookie) this.length++
+    const ackArrives = (): void => {
+      if (!hasCookie) this.length--
+      onAck(hasCookie)
+    }
+    const synAckArrives = (): void => void this.sim.schedule(0, ackArrives)
+    this.sim.schedule(0, synAckArrives)
+  }
+
   /** The final ACK of a connection and its first request have found the backlog full. */
-  add(session: Session): void {
+  add(session: Session, hasCookie: boolean = this.isFull): void {
     const latency = session.peer?.latency() ?? 0
     const answeredAt = this.sim.now - 2 * latency
-    const state = this.length < this.p.backlog ? 'queued' : 'cookie'
+    const state = hasCookie ? 'cookie' : 'queued'
     const cookieEnd = Math.floor(answeredAt / cookiePeriod) * cookiePeriod + cookieLife
     const connection: HalfOpen = { session, latency, state, cookieEnd, synAcks: 0 }
     session.halfOpen = connection
@@ -72,6 +90,10 @@ export class SynQueue {
     this.startSynAckTimer(connection, answeredAt)
   }
 
+  private get isFull(): boolean {
+    return this.length >= this.p.backlog
+  }
+
   /**
    * The request has just reached the server in vain. The first time-out stands for the tail loss probe, after which
    * the time-out does not double.
@@ -84,7 +106,8 @@ export class SynQueue {
     const first = inWholeTicks(roundTrip + Math.max(2 * roundTrip, tcpOptions.minTimeout), p.timerTick)
     const timeout = Math.min(first * math.pow(2, Math.max(0, repeats - 1)), longestTimeout)
     const sentAt = sim.now - connection.latency + (connection.session.peer?.uptime ?? 0)
-    sim.schedule(onTimerWheel(timeout, sentAt, p.timerTick), () => this.repeatRequest(connection, repeats + 1))
+    const arrivesAt = sim.now + onTimerWheel(timeout, sentAt, p.timerTick)
+    this.listener.timers.add(timeout, arrivesAt, () => this.repeatRequest(connection, repeats + 1))
   }
 
   private repeatRequest(connection: HalfOpen, repeats: number): void {
@@ -112,8 +135,9 @@ export class SynQueue {
   /** @param sentAt when the latest SYN-ACK was sent, s */
   private startSynAckTimer(connection: HalfOpen, sentAt: number): void {
     const { sim, p } = this
-    const wait = onTimerWheel(synAckTimeout * math.pow(2, connection.synAcks), sentAt, p.timerTick)
-    sim.scheduleAt(Math.max(sim.now, sentAt + wait), () => this.repeatSynAck(connection))
+    const timeout = synAckTimeout * math.pow(2, connection.synAcks)
+    const expiry = sentAt + onTimerWheel(timeout, sentAt, p.timerTick)
+    this.listener.timers.add(timeout, Math.max(sim.now, expiry), () => this.repeatSynAck(connection))
   }
 
   /** The client answers with an ACK. That ACK has no request, so a thread that accepts the connection waits for one. */

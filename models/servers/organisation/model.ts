@@ -9,7 +9,7 @@
  * - `architectures.ts` has the table of architectures: how many connections each accepts, and which threads it has.
  * - `server.ts` runs any of them. `accept` has what accepting costs, and `computed` which thread blocks.
  * - `session.ts` has the server's end of a connection, and `half-open.ts` the connections of Linux that find the
- *   backlog full at the end of their handshake.
+ *   backlog full at the end of their handshake. `timers.ts` orders their timers.
  * - `clients.ts` opens connections, and `connection.ts` has the state of a connection. `sockets.ts` carries the
  *   messages over a network, whose faults can break connections.
  * - `parameters.ts` has the parameters and the preset for Linux. `lanes.ts` shows connections in the explorer.
