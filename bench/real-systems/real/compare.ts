@@ -9,6 +9,7 @@ import type { Measured } from '../../../models/framework/real-programs/measured.
 import { type ProgramName, realPrograms, type RealSetting } from '../../../models/framework/real-programs/settings.ts'
 import balanced from './balanced.ts'
 import calls from './calls.ts'
+import oneHost from './one-host.ts'
 import type { RealRuns, Values } from './programs.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
 
@@ -55,6 +56,7 @@ export function summarise(name: ProgramName, { version, values }: RealRuns): Mea
 
 /** A system has the parameter `faults` only if it is made with some. */
 async function modelOf(name: string, { parameters }: RealSetting): Promise<Model> {
+  if (name === oneHost.name) return oneHost as Model
   if (name === calls.name) return calls as Model
   const model = name === balanced.name ? (balanced as Model) : await loadModel(name)
   if (!('faults' in parameters)) return model

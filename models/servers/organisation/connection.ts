@@ -1,6 +1,6 @@
 import type { Report } from './lanes.ts'
 import type { Organisation } from './parameters.ts'
-import type { Session } from './server.ts'
+import type { Session } from './session.ts'
 import type { RequestClass } from '../../algorithms/clients/workload.ts'
 import type { Socket } from '../../framework/network/sending.ts'
 
@@ -44,6 +44,8 @@ export interface Connection {
   wait: number
   /** When it was counted among the arrivals, s. */
   countedAt: number
+  /** Whether the backlog has dropped a SYN of its socket. */
+  hasDroppedSyn: boolean
   isClosedAtClient: boolean
   /** Whether the server knows that the client wants nothing more of it. */
   isAbandoned: boolean
