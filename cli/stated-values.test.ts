@@ -99,7 +99,8 @@ describe('a stated value selects the mode that its model declares', () => {
     async (fix) => {
       const study = { model: 'rpc/retries', fix, run: { warmUp: 0, horizon: 100, replications: 5 } }
       const faults = [{ kind: 'delay', by: '1us', at: 30, for: 10 }] as const
-      const [plain, implied] = [await sweep(study), await sweep({ ...study, faults })]
+      const plain = await sweep(study)
+      const implied = await sweep({ ...study, faults })
       for (const metric of ['meanLatency', 'transmissions'])
         expect(implied.estimate(metric).estimate / plain.estimate(metric).estimate).toBeCloseTo(1, 1)
     },
