@@ -1,5 +1,7 @@
+import { defaultOf } from '../../framework/parameters/defaults.ts'
 import type { Dependencies } from '../../framework/parameters/dependencies.ts'
 import { cancellations } from '../../framework/systems/calls/attempt.ts'
+import { withPresets } from '../../framework/systems/parts/presets.ts'
 import {
   amount,
   boolean,
@@ -15,6 +17,7 @@ import { backoffParameters } from '../../algorithms/retry/backoff.ts'
 import { envoyProblem, failureKinds } from '../../algorithms/retry/failures.ts'
 import { jitterParameter } from '../../framework/policies/jitter.ts'
 import { attemptCap, throttleParameters } from '../../algorithms/retry/throttle.ts'
+import { presets } from './presets.ts'
 
 /** The parameters of a retry, without `like`. */
 export const ownParameters = {
@@ -88,6 +91,8 @@ export const ownParameters = {
   attemptCap,
 }
 
+export const parameters = withPresets(ownParameters, presets)
+
 export type Settings = Resolved<typeof ownParameters>
 
 const retries = { attempts: { not: 1 } }
@@ -125,7 +130,7 @@ export const hasWindowBudget = (p: Settings): boolean => p.budget < Infinity && 
 export function check(p: Settings & { readonly like: string }): string | undefined {
   if (p.like === 'finagle' && p.backoffBase === 0 && (p.backoff === 'linear' || p.backoff === 'exponential'))
     return `backoff is ${p.backoff}, but backoffBase is 0 with like: finagle, so no retry would wait: expected a backoffBase too, such as 100ms.`
-  if (p.like !== 'none' && p.backoffBase > p.backoffCap)
+  if (p.backoffBase > p.backoffCap && p.backoffCap === defaultOf(parameters, 'backoffCap', p))
     return `backoffBase is above backoffCap, which is ${ownParameters.backoffCap.format(p.backoffCap)}, so every back-off would be shortened: with like: ${p.like}, state a longer backoffCap too.`
   const takesTime = typeof p.backoff !== 'string' || (p.backoff !== 'none' && p.backoffBase > 0)
   const runsOut = hasWindowBudget(p) || p.quota < Infinity || p.maxTokens < Infinity || p.nextServer === 'untried-only'

@@ -5,19 +5,15 @@ import { readByClass } from '../../framework/systems/parts/classes.ts'
 import type { Job } from '../../framework/systems/calls/job.ts'
 import { type PartOptions, readOptions } from '../../framework/systems/parts/options.ts'
 import { type Connections, definePart } from '../../framework/systems/parts/part.ts'
-import { withPresets } from '../../framework/systems/parts/presets.ts'
 import { poolOf } from '../../framework/systems/calls/seen.ts'
 import { type Failure, failure, Occupied, type Outcome, type Service } from '../../framework/systems/calls/service.ts'
 import { type Backoff, startBackoff } from '../../algorithms/retry/backoff.ts'
 import { isAll } from '../../algorithms/retry/failures.ts'
 import { Limits } from './limits.ts'
-import { check, dependsOn, ownParameters, type Settings } from './parameters.ts'
-import { presets } from './presets.ts'
+import { check, dependsOn, parameters, type Settings } from './parameters.ts'
 import { metrics, observe, type Seen } from './seen.ts'
 import { isSelective, SelectiveTries } from './selective-tries.ts'
 import { type Host, Tries } from './tries.ts'
-
-const parameters = withPresets(ownParameters, presets)
 
 /** Retries calls that fail or time out. */
 export class Retry extends Occupied implements Service {

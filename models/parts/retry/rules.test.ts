@@ -54,6 +54,12 @@ describe('the back-off', () => {
     expect(run(stated).times).toEqual([0, 2, 6, 11])
   })
 
+  it('keeps a stated cap that is below the base, as the stored runs of Envoy in 2.0.0 have', () => {
+    const plain = { retryOn: 'all', jitter: 'none', attempts: 3 }
+    expect(run({ ...plain, like: 'polly', backoffCap: '1s' }).times).toEqual([0, 1, 2])
+    expect(run({ ...plain, like: 'envoy', backoffBase: '1s', backoffCap: '250ms' }).times).toEqual([0, 0.25, 0.5])
+  })
+
   it('is fixed or linear without jitter, unless that is asked for', () => {
     expect(run({ backoff: 'fixed', backoffBase: 1 }).times).toEqual([0, 1, 2])
     expect(run({ backoff: 'linear', backoffBase: 1, attempts: 4 }).times).toEqual([0, 1, 3, 6])
