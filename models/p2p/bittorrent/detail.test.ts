@@ -36,11 +36,17 @@ it.each([
 it.each([
   {},
   // As in the stored runs of 2.0.0.
-  { blocksPerPiece: 16 },
+  { blocksPerPiece: 16, transferUnit: 'auto' },
   { ...fast, 'network.latency': '1ms' },
   { ...thin, transferUnit: 'piece' },
   { ...idle, bandwidth: 'uplink-share' },
 ])('auto chooses nothing finer with %j', (swarm) => expect(chosen(swarm)).toEqual({}))
+
+it('16 stated blocks are simulated, like any other number', () => {
+  const swarm = { leechers: 20, fileSize: '20MB', blocksPerPiece: 16 }
+  expect(run(swarm).responses).toEqual(run({ ...swarm, transferUnit: 'block' }).responses)
+  expect(run(swarm).responses).not.toEqual(run({ ...swarm, transferUnit: 'auto' }).responses)
+})
 
 it('a design point names the unit of its runs, so that stored runs of whole pieces survive a new default of blocks', () => {
   const unitOf = (swarm: object) => atFirstDetail(model, { ...swarm, transferUnit: 'auto' })['transferUnit']

@@ -3,6 +3,8 @@
  * cheaper than blocks and max-min sharing, so they are used wherever the parameters promise nearly the same times.
  */
 import { Simulation } from '../../../engine/index.ts'
+import type { Idle, Stated } from '../../framework/parameters/dependencies.ts'
+import type { ParameterValues } from '../../framework/parameters/parameter.ts'
 import { largest, smallest } from '../../framework/values/extremes.ts'
 import { blockSizesOf } from './block-sizes.ts'
 import { leastStay, meanUpload, seedTime } from './pace.ts'
@@ -49,6 +51,13 @@ const describesBlocks = (p: BitTorrent): boolean =>
   (['pipeline', 'roundTrip'] as const).some((name) => p[name] !== parameters[name].default) ||
   // A single server has no end-game.
   (!p.endGame && (p.distribution === 'swarm' || p.initialSeeds > 1))
+
+/** `auto` overlooks the number of blocks that stored runs have. Where a user states that number, it must imply blocks. */
+export function overlookedBlocks({ blocksPerPiece, transferUnit }: ParameterValues, isStated?: Stated): Idle[] {
+  const isOverlooked = blocksPerPiece === storedBlocksPerPiece && transferUnit === 'auto'
+  if (!isOverlooked || isStated?.('blocksPerPiece') !== true || isStated('transferUnit')) return []
+  return [{ name: 'blocksPerPiece', text: '"blocksPerPiece" needs transferUnit = block.' }]
+}
 
 function whyBlocks(p: BitTorrent, roundTrip: number): string | undefined {
   if (describesBlocks(p)) return 'The study has settings that apply only to blocks.'

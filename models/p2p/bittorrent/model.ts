@@ -35,7 +35,7 @@ import { policiesOf } from '../../framework/parameters/mix.ts'
 import { defineModel, type Metrics } from '../../framework/model/definition.ts'
 import { spectatorOf } from '../../framework/model/spectator.ts'
 import { canBeNegative } from '../../framework/values/durations.ts'
-import { detailOf, tooManyBlocks } from './detail.ts'
+import { detailOf, overlookedBlocks, tooManyBlocks } from './detail.ts'
 import { followFaults } from './faults.ts'
 import { openLedger } from './ledger.ts'
 import { LibtorrentSwarm } from './libtorrent/swarm.ts'
@@ -205,7 +205,8 @@ export default defineModel({
   parameters,
   network: networkUse,
   dependsOn,
-  implies: { arrivalRate: { arrivals: 'poisson' } },
+  implies: { arrivalRate: { arrivals: 'poisson' }, blocksPerPiece: { transferUnit: 'block' } },
+  idle: overlookedBlocks,
   metrics,
   theory: theory.covered.theory({
     meanDownload: theory.clientServerDownload,
