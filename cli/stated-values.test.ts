@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
@@ -105,6 +105,12 @@ describe('a stated value selects the mode that its model declares', () => {
         expect(implied.estimate(metric).estimate / plain.estimate(metric).estimate).toBeCloseTo(1, 1)
     },
   )
+
+  it('but no network for the faults of RPC if only some design points would lose messages', async () => {
+    const faults = [{ kind: 'crash', role: 'server', at: 30, for: 10 }] as const
+    const study = { model: 'rpc/retries', fix: { deadline: 1 }, vary: { like: ['none', 'grpc'] }, faults }
+    await expect(sweep(study)).rejects.toThrow('network.faults needs a network')
+  })
 
   it('in a search and in a program', async () => {
     const setting = await singleRun('threads/thread-pool', { parameters: {} })
@@ -258,6 +264,24 @@ run: { warmUp: 0s, horizon: 1s, replications: 2 }`
     expect(changesSince(await loadWholeStudy(file), out, true)).toEqual(['network.transport'])
   },
 )
+
+it('packs results that have the former value of a preset at only some design points', async () => {
+  const text = `system:
+  c: { part: open-clients, rate: 5/s, calls: r }
+  r: { part: retry, backoffBase: 50ms, calls: s }
+  s: { part: station, work: 1ms }
+vary: { r.like: [envoy, grpc] }
+run: { warmUp: 0s, horizon: 1s, replications: 2 }`
+  const results = join(folder.path, 'varied-preset')
+  const formerCaps = `derive: { r.backoffCap: 'r.like == "envoy" ? 0.25 : 1' }`
+  await runHere('sweep', study(`${text}\n${formerCaps}`), '--out', results, '--executor', 'serial')
+  // In 2.0.0 these caps were defaults, and so not among the stated parameters.
+  const file = join(results, 'manifest.json')
+  const manifest = JSON.parse(readFileSync(file, 'utf8'))
+  writeFileSync(file, JSON.stringify({ ...manifest, study: { ...manifest.study, shownParameters: [] } }))
+  const asked = await loadWholeStudy(study(text))
+  expect([changesSince(asked, results, true), changesSince(asked, results)]).toEqual([[], ['parameters']])
+})
 
 it('caps no stated back-off by a default', () => {
   const failing = { calls: 1, requestLoss: 0, replyLoss: 0, errorShare: 1, attempts: 4 }

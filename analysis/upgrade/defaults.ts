@@ -72,29 +72,29 @@ export const withAutomaticQueue = (stored: Values): Values =>
 /**
  * A design point with the former defaults that some results have.
  * A value that the present or the stored study states is no default.
- * @param fixed the values that all their design points share
+ * @param had the values that they have at this point, apart from the factors
  * @param withEffect whether to take also the defaults that give other numbers
  * @param ineffective the parameters that have no effect at this point
  */
 export function withFormerDefaults(
   point: Values,
   { asked, stored }: { readonly asked: StudyDescription; readonly stored: StudyDescription },
-  fixed: Values,
+  had: Values,
   withEffect: boolean,
   ineffective: readonly string[],
 ): Values {
   const counts = (name: string): boolean =>
     (withEffect && hasFormerDefaults(stored)) || (name === 'network.queue' && !hasNetwork(point))
   const former = Object.entries(beforeAuto).filter(
-    ([name, value]) => point[name] === 'auto' && fixed[name] === value && counts(name),
+    ([name, value]) => point[name] === 'auto' && had[name] === value && counts(name),
   )
   const isDefault = (name: string): boolean =>
     [asked, stored].every(({ shownParameters = [] }) => shownParameters.every((shown) => shown.name !== name))
   const ofModel = [...Object.entries(ofRelease2[stored.model] ?? {}), ...formerValuesOfPresets(point)].filter(
-    ([name, value]) => fixed[name] === value && isDefault(name) && (withEffect || ineffective.includes(name)),
+    ([name, value]) => had[name] === value && isDefault(name) && (withEffect || ineffective.includes(name)),
   )
   const ofNetwork = Object.entries(beforeImplied).filter(
-    ([name, value]) => withEffect && fixed[name] === value && isDefault(name),
+    ([name, value]) => withEffect && had[name] === value && isDefault(name),
   )
   return { ...point, ...Object.fromEntries([...former, ...ofModel, ...ofNetwork]) }
 }

@@ -9,6 +9,7 @@ import { pointsOf } from '../../study/design/plan.ts'
 import { contentsOf, filesOf, valueForm } from '../../../models/framework/parameters/data/input-texts.ts'
 import { withoutEffect } from '../../../models/framework/parameters/dependencies.ts'
 import { atFirstDetail } from '../../../models/framework/model/detail.ts'
+import type { Values } from '../../../analysis/upgrade/changes.ts'
 import { formerWindowKeys, withFormerDefaults } from '../../../analysis/upgrade/defaults.ts'
 import { hiddenAsIn, isHidden } from '../../inputs/hidden-values.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
@@ -178,16 +179,20 @@ export function editsSince(asked: Study, folder: string, withCode: boolean): str
 
 /** Parameters whose values are no longer those of the results, though the factors and their levels are. */
 function changedValues(asked: Study, folder: string, { design, study: stored }: Manifest, isPacked: boolean): string[] {
-  const { fixed = {}, points: count } = design
+  const { fixed = {}, derived = {}, points: count } = design
   const study = withStoredIds(asked, folder)
+  const rows = readSummary(join(folder, 'summary.csv'), { study: stored })
+  // A default may follow a factor, as the values of a varied preset do.
+  const levelsOf = (values: Values): string => JSON.stringify(stored.factors.map(({ name }) => values[name]))
+  const derivedAt = new Map(rows.map(({ point, factors }) => [levelsOf(factors), derived[point]]))
   const asStored = study.points.map((point) => {
+    const had = { ...fixed, ...derivedAt.get(levelsOf(point)) }
     const ineffective = withoutEffect(study.model, atFirstDetail(study.model, point))
-    return withFormerDefaults(point, { asked: asked.description, stored }, fixed, isPacked, ineffective)
+    return withFormerDefaults(point, { asked: asked.description, stored }, had, isPacked, ineffective)
   })
   const points = pointsOf({ description: { added: { ...study.description.added, ...stored.added } }, points: asStored })
   const known = new Set(points.map(({ id }) => id))
-  if (readSummary(join(folder, 'summary.csv')).every(({ point }) => known.has(point)))
-    return known.size > count ? ['design points'] : []
+  if (rows.every(({ point }) => known.has(point))) return known.size > count ? ['design points'] : []
   // A value under `env` gives another id once it is hidden.
   const saved = hiddenAsIn(study.points[0] ?? {}, fixed)
   const names = Object.keys(saved).filter((name) => points.some(({ parameters }) => parameters[name] !== saved[name]))

@@ -68,13 +68,15 @@ export function impliedValues(
   let implied: ParameterValues = {}
   for (const [name, mode] of Object.entries(model.implies ?? {})) {
     if (!only(name) || rows.every((row) => selectsNothing(row[name]))) continue
+    // All design points get the same values, so none are implied if a preset gives one at only some points.
+    if (Object.keys(mode!).some((other) => new Set(rows.map((row) => isPreset(model, other, row))).size > 1)) continue
     const before = idleWith(implied)
     if (!before.some((idle) => idle.name === name && !idle.contradicts)) continue
     const tried = { ...(mode as ParameterValues), ...implied }
     const wasIdle = (idle: Idle): boolean => idle.name !== name && before.some((one) => one.name === idle.name)
     if (idleWith(tried).every(wasIdle)) implied = tried
   }
-  const isGiven = (name: string): boolean => name in rows[0]! || rows.some((row) => isPreset(model, name, row))
+  const isGiven = (name: string): boolean => name in rows[0]! || isPreset(model, name, rows[0]!)
   return Object.fromEntries(Object.entries(implied).filter(([name]) => !isGiven(name)))
 }
 
