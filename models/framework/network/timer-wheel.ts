@@ -1,5 +1,8 @@
 /** The timer wheel of Linux, which ends long time-outs late by up to an eighth. */
 
+/** A host has booted at a random time up to this long before the run, which gives its wheel any phase, s. */
+export const longestUptime = 86_400
+
 /** Each level of the wheel holds time-outs below this many of its steps: `LVL_SIZE - 1` in timer.c. */
 const stepsPerLevel = 63
 /** The step of a level is this many times the step of the level below: `LVL_CLK_DIV` in timer.c. */

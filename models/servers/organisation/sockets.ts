@@ -15,6 +15,7 @@ import { synWait } from './server.ts'
 import type { Peer } from './session.ts'
 import type { SynWait } from '../../framework/network/sending.ts'
 import { longestTimeout, tcpOptions } from '../../framework/network/constants.ts'
+import { longestUptime } from '../../framework/network/timer-wheel.ts'
 import { getOrInsert } from '../../framework/values/maps.ts'
 import type { DropReason } from '../../../engine/index.ts'
 
@@ -31,9 +32,6 @@ interface Ends {
  * @source `tcp_sndbuf_expand` in net/ipv4/tcp_input.c of Linux
  */
 const sendBuffer = 2 * tcpOptions.initialWindow * 2304
-
-/** A host has booted at a random time up to this long before the run, s. */
-const longestUptime = 86_400
 
 const retransmissionWait: SynWait = (tries) =>
   tries > segmentRetries ? undefined : Math.min(tcpOptions.minTimeout * (1 << tries), longestTimeout)

@@ -14,7 +14,7 @@ import type { NetworkOfConnections } from './connection.ts'
 import { longestTimeout, tcpOptions } from '../constants.ts'
 import type { Host } from '../host.ts'
 import { usualSynWait } from '../sending.ts'
-import { inWholeTicks, onTimerWheel } from '../timer-wheel.ts'
+import { inWholeTicks, longestUptime, onTimerWheel } from '../timer-wheel.ts'
 
 /** The waits between the starts of two attempts to connect, s. */
 const reconnection = { first: 1, factor: 1.6, longest: 120, jitter: 0.2 } as const
@@ -28,9 +28,6 @@ const ackDelay = 0.04
 
 /** The tick of a kernel with CONFIG_HZ = 250, s. */
 const linuxTick = 0.004
-
-/** The client's host has booted at a random time this long before the run, which gives its timer wheel any phase, s. */
-const longestUptime = 86_400
 
 /** A call that fails at once takes this time, so that the clock advances in a closed loop without think time, s. */
 const failureTime = 1e-4
