@@ -7,7 +7,7 @@ import { callsOf, connectedTo } from '../../../models/framework/model/flat-calls
 import { offeredLoad } from '../../../models/framework/model/laws.ts'
 import type { Overload, Values as Resolved } from '../../../models/framework/model/load.ts'
 import { resolvedPoint } from '../../../models/framework/model/resolve.ts'
-import { canDrop, hasNetwork } from '../../../models/framework/network/stated.ts'
+import { canDrop, hasHosts } from '../../../models/framework/network/stated.ts'
 import type { Model } from '../../../models/framework/model/definition.ts'
 import { flowsOf } from '../../../models/framework/systems/capacity/flow.ts'
 import { givesUp, hasTimedStep, isEpisode } from '../../../models/framework/systems/capacity/time-scales.ts'
@@ -83,7 +83,7 @@ function leastLeft(fault: PartFault): number {
 
 /** Whether every job is served in full, however long it waits. */
 export function losesNoJob(model: Model, resolved: Resolved, among?: ReadonlySet<string>): boolean {
-  if (model.network !== undefined && hasNetwork(resolved) && canDrop(resolved)) return false
+  if (model.network !== undefined && hasHosts(model.network, resolved) && canDrop(resolved)) return false
   return [...flowsOf(model, resolved).values()]
     .filter(({ name }) => among?.has(name) !== false)
     .every(

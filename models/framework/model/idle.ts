@@ -1,7 +1,6 @@
 /** Finds the stated values of a model that have no effect, and the modes that stated values imply. */
-import type { NetworkKey } from '../network/keys.ts'
 import { classTable } from '../parameters/by-class.ts'
-import { defaultOf, withDefaults } from '../parameters/defaults.ts'
+import { withDefaults } from '../parameters/defaults.ts'
 import { type Idle, idleParameters, type Stated, surplusEntries } from '../parameters/dependencies.ts'
 import type { ParameterValues, PlainValue } from '../parameters/parameter.ts'
 import { caught, ValueProblem } from '../values/value-problem.ts'
@@ -68,22 +67,13 @@ export function impliedValues(
   let implied: ParameterValues = {}
   for (const [name, mode] of Object.entries(model.implies ?? {})) {
     if (!only(name) || rows.every((row) => selectsNothing(row[name]))) continue
-    // All design points get the same values, so none are implied if a preset gives one at only some points.
-    if (Object.keys(mode!).some((other) => new Set(rows.map((row) => isPreset(model, other, row))).size > 1)) continue
     const before = idleWith(implied)
     if (!before.some((idle) => idle.name === name && !idle.contradicts)) continue
     const tried = { ...(mode as ParameterValues), ...implied }
     const wasIdle = (idle: Idle): boolean => idle.name !== name && before.some((one) => one.name === idle.name)
     if (idleWith(tried).every(wasIdle)) implied = tried
   }
-  const isGiven = (name: string): boolean => name in rows[0]! || isPreset(model, name, rows[0]!)
-  return Object.fromEntries(Object.entries(implied).filter(([name]) => !isGiven(name)))
-}
-
-/** Whether a preset gives the model's own equivalent of a key of its network. */
-function isPreset({ parameters, network }: Model, name: string, row: ParameterValues): boolean {
-  const own = network?.equivalent?.[name.replace('network.', '') as NetworkKey]
-  return own !== undefined && defaultOf(parameters, own, row) !== parameters[own]!.default
+  return Object.fromEntries(Object.entries(implied).filter(([name]) => !(name in rows[0]!)))
 }
 
 const selectsNothing = (value: PlainValue | undefined): boolean =>

@@ -11,7 +11,7 @@ import { largest, smallest } from '../values/extremes.ts'
 import type { Metric } from '../metrics/metric.ts'
 import { declaredName } from '../metrics/levels.ts'
 import { type NetworkSettings, settingsOf } from '../network/keys.ts'
-import { hasNetwork } from '../network/stated.ts'
+import { hasHosts } from '../network/stated.ts'
 import type { Model, Resolved } from './declaration.ts'
 import type { Parameters, PlainValue } from '../parameters/parameter.ts'
 import { withoutEffect } from '../parameters/dependencies.ts'
@@ -42,7 +42,7 @@ export function looksIn(model: Model, run: Ended): { looks?: number; looksBy?: R
   const metricOf = (name: string): Metric => model.metrics[declaredName(name)]!
   const unseen = Object.keys(responses).filter((name) => isNone(metricOf(name), responses[name]!))
   if (unseen.length === 0) return {}
-  const network = model.network !== undefined && hasNetwork(p) ? settingsOf(model.network, p) : undefined
+  const network = model.network !== undefined && hasHosts(model.network, p) ? settingsOf(model.network, p) : undefined
   const looks = timeScalesIn(model, run, heldUpFor(model, run, network))
   const isBusy = ['network.maxUtilisation', 'network.maxAccessUtilisation'].some((name) => responses[name]! >= idleLink)
   const couples = network !== undefined && (network.faults.length > 0 || holdsUp(network) || isBusy)

@@ -26,7 +26,7 @@ import {
 import { withImpliedKeys } from '../network/implied-keys.ts'
 import { Layout } from '../network/layout.ts'
 import { processorMetrics } from '../network/processors.ts'
-import { canDrop, hasNetwork } from '../network/stated.ts'
+import { canDrop, hasHosts, hasNetwork } from '../network/stated.ts'
 import { ModelNetwork, networkMetrics } from '../network/network.ts'
 import type { Idle, Stated } from '../parameters/dependencies.ts'
 import type { Parameter, Parameters, ParameterValues } from '../parameters/parameter.ts'
@@ -57,12 +57,11 @@ export function withNetwork(model: Model): Model {
     Object.fromEntries(Object.entries(responses).filter(([name]) => all.some((metrics) => name in metrics)))
   const formulas = Object.entries(theory ?? {}).map(([metric, formula]) => [
     metric,
-    (p: Values) => (hasNetwork(p) && !operations ? undefined : formula?.(p)),
+    (p: Values) => (hasHosts(use, p) && !operations ? undefined : formula?.(p)),
   ])
   const ofConnections = ['network.slowStartAfterIdle', ...(use.ofSystem ? [] : ['network.brokenAfter'])].filter(
     (name) => name in gained && 'network.transport' in gained,
   )
-  const implied = impliedByFaults(use, parameters)
   const trials = Object.keys(operations ?? {}).map((name) => [`${name}.success`, `${name}.ended`])
   return {
     ...model,
@@ -77,15 +76,15 @@ export function withNetwork(model: Model): Model {
         'network.level' in gained && { 'network.queue': { 'network.level': ['auto', 'packets'] } }),
       ...Object.fromEntries(ofConnections.map((name) => [name, { 'network.transport': 'tcp' }])),
     },
-    ...(implied !== undefined && {
+    ...(hasNoDelays(use) && {
       idle: (...all) => [...faultsWithoutNetwork(...all), ...(model.idle?.(...all) ?? [])],
-      implies: { ...model.implies, 'network.faults': implied },
+      implies: { ...model.implies, 'network.faults': { 'network.latency': 'deterministic(0)' } },
     }),
     ...(theory && { theory: Object.fromEntries(formulas) }),
     ...(operations && { signs: { ...operationSigns(operations), ...model.signs } }),
     always: (p) => ({
       // What the parts of a system declare holds on any network.
-      ...((use.ofSystem !== undefined || !hasNetwork(p) || (use.keepsAlways && !canDrop(p))) && always?.(p)),
+      ...((use.ofSystem !== undefined || !hasHosts(use, p) || (use.keepsAlways && !canDrop(p))) && always?.(p)),
       ...(hasNetwork(p) &&
         !canDrop(p) &&
         !(use.ofSystem && (p['faults'] as readonly SiteFault[] | undefined)?.some(isOfMachines)) && {
@@ -119,7 +118,7 @@ export function withNetwork(model: Model): Model {
     build(sim, p) {
       const isStated = hasNetwork(p)
       const network =
-        isStated || !use.optional ? new ModelNetwork(sim, use, settingsOf(use, p), intensityOf(p)) : undefined
+        hasHosts(use, p) || !use.optional ? new ModelNetwork(sim, use, settingsOf(use, p), intensityOf(p)) : undefined
       if (network) spectatorOf(sim)?.roles?.(network.settings.roles)
       if (operations) network!.operations = Object.keys(operations)
       const modelResponses = (model.build as Build)(sim, p, network)
@@ -143,18 +142,11 @@ export function withNetwork(model: Model): Model {
   }
 }
 
-/** The keys of the network that is like a model's form without a network; undefined if no network is. */
-function impliedByFaults(use: NetworkUse, parameters: Parameters): ParameterValues | undefined {
-  const hasNoDelays = use.optional === true && use.replaces === undefined && use.ofSystem === undefined
-  if (hasNoDelays) return { 'network.latency': 'deterministic(0)' }
-  const values = Object.entries(use.equivalent ?? {}).map(([key, own]) => [
-    `network.${key}`,
-    parameters[`network.${key}`]!.parse(parameters[own]!.default),
-  ])
-  return use.equivalent && Object.fromEntries(values)
-}
+/** Whether a model without a network is the same as on one without latency. */
+const hasNoDelays = ({ optional, replaces, ofSystem }: NetworkUse): boolean =>
+  optional === true && replaces === undefined && ofSystem === undefined
 
-/** Faults strike hosts, which only a network has. */
+/** Faults strike hosts, which only a network has. One without latency changes nothing else. */
 function faultsWithoutNetwork(values: ParameterValues, isStated?: Stated): Idle[] {
   const name = 'network.faults'
   const isDefault = values[name] === 'none'

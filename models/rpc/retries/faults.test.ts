@@ -212,3 +212,39 @@ it.each(['datagrams', 'tcp'])(
     expect(between(10, 12)).toMatchObject({ requestRate: 0, busyServers: 0, queueLength: 0, tableSize: 0 })
   },
 )
+
+describe('without a network', () => {
+  const responses = (parameters: Given, horizon = 20) =>
+    simulate(model, { parameters, seed: 'faults', replication: 0, warmUp: 0, horizon }).responses
+
+  it.each<Given>([
+    {},
+    { latency: '50ms', timeout: 1, requestLoss: 0.2 },
+    { arrivalRate: 1500, requestSize: 1000, semantics: 'maybe' },
+    { like: 'grpc', deadline: 1 },
+  ])('a fault too small to matter leaves the links as they are: %j', (given) => {
+    const plain = responses(given)
+    const struck = responses({ ...given, 'network.faults': '[{kind: delay, by: 1us, at: 5s, for: 1ms}]' })
+    for (const metric of ['success', 'meanLatency', 'transmissions'])
+      expect(struck[metric]! / plain[metric]!).toBeCloseTo(1, 2)
+  })
+
+  it.each(['crash, role: server', 'pause, role: server', 'partition, groups: [clients, server]'])(
+    'a %s means the same as on a network',
+    (fault) => {
+      const { 'network.latency': latency, ...call } = oneCall
+      const faults = { 'network.faults': `[{kind: ${fault}, at: 0.5s, for: 2s}]` }
+      const onLinks = responses({
+        ...call,
+        ...faults,
+        latency: latency!,
+        bandwidth: 'unlimited',
+        requestLoss: 0,
+        replyLoss: 0,
+      })
+      const onNetwork = responses({ ...oneCall, ...faults })
+      for (const metric of ['success', 'meanLatency', 'transmissions', 'executions'])
+        expect(onLinks[metric]).toBeCloseTo(onNetwork[metric]!, 9)
+    },
+  )
+})

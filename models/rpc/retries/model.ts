@@ -21,6 +21,7 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../framework/model/definition.ts'
 import { openLoopHosts } from '../../framework/network/keys.ts'
+import { hasNetwork } from '../../framework/network/stated.ts'
 import { type Processes, processesOn } from '../../algorithms/hosts/host-process.ts'
 import { slowedClients } from '../../algorithms/hosts/stated-faults.ts'
 import { failure } from '../../framework/systems/calls/service.ts'
@@ -81,7 +82,7 @@ export default defineModel({
       replyLoss: 'loss',
       ackLoss: 'loss',
     },
-    equivalent: { latency: 'latency', upload: 'bandwidth', loss: 'requestLoss' },
+    ownLinks: true,
     pauses: true,
   },
   dependsOn,
@@ -218,7 +219,9 @@ export default defineModel({
     onRunEnd(sim, { remarks: () => cappedAttempts(p) })
     const processes = processesOn(network)
     const loseConnection = (call: Call, attempt: number): void => client.loseConnection(call, attempt)
-    const wires = network ? onNetwork(network, p, loseConnection) : onLinks(sim, p)
+    const hasLinks = !hasNetwork(p)
+    const betweenHosts = network && onNetwork(network, p, loseConnection)
+    const wires = hasLinks ? onLinks(sim, p, betweenHosts) : betweenHosts!
     const hostOf = network && clientHosts(network, p)
     const ledger = openLedger(sim, p, loopOf(p, hostOf, processes), network)
     onRunEnd(sim, { remarks: () => stormRisk(withRequestRate(p), ledger.account.success) })
@@ -229,8 +232,8 @@ export default defineModel({
     function makeRoute(index: number): Route {
       const requests = wires.toServer(index)
       const replies = wires.toClient(index)
-      const requestChannel = new Channel(sim, requests, ledger, 'request', network ? 0 : p.requestLoss)
-      const replyChannel = new Channel(sim, replies, ledger, 'reply', network ? 0 : p.replyLoss)
+      const requestChannel = new Channel(sim, requests, ledger, 'request', hasLinks ? p.requestLoss : 0)
+      const replyChannel = new Channel(sim, replies, ledger, 'reply', hasLinks ? p.replyLoss : 0)
       const sendRequest: Channel['send'] = (call, bytes, onArrival) => requestChannel.send(call, bytes, onArrival)
       const server = makeServer(sim, index === 0 ? p : { ...p, outageLength: 0 }, {
         ledger,
@@ -252,7 +255,7 @@ export default defineModel({
           replyChannel.send(call, call.replySize, () => client.receiveError(call, attempt, cause))
         })
       }
-      const acks = new Channel(sim, requests, ledger, 'ack', network ? 0 : p.ackLoss)
+      const acks = new Channel(sim, requests, ledger, 'ack', hasLinks ? p.ackLoss : 0)
       return { server, sendRequest: errors || mayRefuse(p) ? sendWithErrors : sendRequest, acks, requests, replies }
     }
 

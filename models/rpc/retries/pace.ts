@@ -23,9 +23,8 @@ function withLosses(p: Values): Settings {
 
 /** Whether requests may be dropped or cancelled when the server is slow, or the calls come to an end. */
 function mayShed(p: Values): boolean {
-  const drops = hasNetwork(p)
-    ? p['network.level'] === 'packets' || (p['network.faults'] as unknown[]).length > 0
-    : p.linkQueue < Infinity
+  const hasQueueLimit = hasNetwork(p) ? p['network.level'] === 'packets' : p.linkQueue < Infinity
+  const drops = hasQueueLimit || (p['network.faults'] as unknown[]).length > 0
   const expires = p.propagateDeadline && p.deadline < Infinity
   return drops || expires || p.breakerFailures > 0 || p.hedgeAfter < Infinity || p.calls < Infinity
 }

@@ -255,7 +255,7 @@ export const recognisesDuplicates = (p: Settings): boolean => semanticsOf(p).fil
 export const mayRefuse = (p: Settings): boolean => p.backlog < Infinity && p.servers < Infinity
 
 function mayLose(p: Settings & { readonly [name: string]: unknown }): boolean {
-  if (!hasNetwork(p)) return p.requestLoss + p.replyLoss > 0 || p.linkQueue < Infinity
+  if (!hasNetwork(p)) return p.requestLoss + p.replyLoss > 0 || p.linkQueue < Infinity || faultsLose(p)
   const dropsAtQueues = p['network.level'] === 'packets' && p['network.transport'] !== 'tcp'
   return messageLoss(p) > 0 || dropsAtQueues || faultsLose(p)
 }

@@ -22,8 +22,8 @@ export interface Wire {
 
 /** The wires of each server, by its number. */
 export interface Wires {
-  toServer(server: number): Wire
-  toClient(server: number): Wire
+  readonly toServer: (server: number) => Wire
+  readonly toClient: (server: number) => Wire
   /** Present if one message carries the cancellation of a hedged call to both of its servers. */
   readonly toBoth?: Wire
 }
@@ -40,8 +40,9 @@ export function clientHosts(network: ModelNetwork, p: Settings): (client: number
   return (client) => getOrInsert(bySite, network.layout.siteOf[inTurn(client)]!, () => inTurn(client))
 }
 
-export function onLinks(sim: Simulation, p: Settings): Wires {
-  const shared = (name: string): (() => Wire) => {
+/** @param betweenHosts under faults: a network without delays, which a message passes after its link */
+export function onLinks(sim: Simulation, p: Settings, betweenHosts?: Wires): Wires {
+  const shared = (name: string, wireAfter?: (server: number) => Wire): ((server: number) => Wire) => {
     const link = new Link(sim, {
       name,
       latency: p.latency,
@@ -49,13 +50,17 @@ export function onLinks(sim: Simulation, p: Settings): Wires {
       bandwidth: p.bandwidth,
       queueLimit: p.linkQueue,
     })
-    const wire: Wire = (_call, bytes, arrived, dropped) => link.send(bytes, arrived, dropped)
-    return () => wire
+    return (server) => {
+      const after = wireAfter?.(server)
+      if (after === undefined) return (_call, bytes, arrived, dropped) => link.send(bytes, arrived, dropped)
+      return (call, bytes, arrived, dropped) => link.send(bytes, () => after(call, bytes, arrived, dropped), dropped)
+    }
   }
+  const toBoth: Wire = (_call, _bytes, arrived) => void sim.schedule(p.latency, arrived)
   return {
-    toServer: shared('to server'),
-    toClient: shared('to clients'),
-    toBoth: (_call, _bytes, arrived) => void sim.schedule(p.latency, arrived),
+    toServer: shared('to server', betweenHosts?.toServer),
+    toClient: shared('to clients', betweenHosts?.toClient),
+    ...(betweenHosts === undefined && { toBoth }),
   }
 }
 
