@@ -82,7 +82,7 @@ describe('a stated value selects the mode that its model declares', () => {
     expect((await runHere('run', on('latency: 1ms'), ...short)).err).toContain(note)
     const sweeping = ['--out', join(folder.path, cause), '--executor', 'serial', ...short]
     expect((await runHere('sweep', on('latency: 1ms'), ...sweeping)).err).toContain(note)
-    expect((await runHere('run', on('latency: 1ms, transport: tcp'), ...short)).err).not.toContain('implies')
+    expect((await runHere('run', on('latency: 1ms, transport: tcp'), ...short)).err).not.toContain('network.transport')
   })
 
   it('for the faults of a model that has no delays of its own', async () => {
@@ -92,24 +92,6 @@ describe('a stated value selects the mode that its model declares', () => {
     const [calm, crashed] = results.summary.filter(({ metric }) => metric === 'throughput')
     // The server is down for 22 s of a run of 220 s.
     expect(crashed!.estimate / calm!.estimate).toBeCloseTo(0.9, 1)
-  })
-
-  it.each([{}, { like: 'grpc', deadline: 1 }])(
-    'for the faults of RPC, whose calls take as long as without a network: %j',
-    async (fix) => {
-      const study = { model: 'rpc/retries', fix, run: { warmUp: 0, horizon: 100, replications: 5 } }
-      const faults = [{ kind: 'delay', by: '1us', at: 30, for: 10 }] as const
-      const plain = await sweep(study)
-      const implied = await sweep({ ...study, faults })
-      for (const metric of ['meanLatency', 'transmissions'])
-        expect(implied.estimate(metric).estimate / plain.estimate(metric).estimate).toBeCloseTo(1, 1)
-    },
-  )
-
-  it('but no network for the faults of RPC if only some design points would lose messages', async () => {
-    const faults = [{ kind: 'crash', role: 'server', at: 30, for: 10 }] as const
-    const study = { model: 'rpc/retries', fix: { deadline: 1 }, vary: { like: ['none', 'grpc'] }, faults }
-    await expect(sweep(study)).rejects.toThrow('network.faults needs a network')
   })
 
   it('in a search and in a program', async () => {
@@ -304,4 +286,21 @@ it.each(['rpc/retries', 'servers/organisation'])('refuses a fault that slows the
 
 it('says that simulate takes no name of a model', () => {
   expect(() => simulate('queueing/mmc' as never)).toThrow('simulate takes a model object, not "queueing/mmc"')
+})
+
+it.each(['p2p/chord', 'p2p/kademlia'])('the default deadline of %s outlasts a stated time-out', async (model) => {
+  const fix = { nodes: 64, lookups: 100, failedFraction: 0.2, style: 'recursive', timeout: 15 }
+  const results = await sweep({ model, network: { latency: '20ms' }, fix, run: { replications: 2 } })
+  expect(results.estimate('unansweredShare').estimate).toBe(0)
+})
+
+it('a preset over TCP waits through a partition for as long as Linux does', async () => {
+  const text = `system:
+  c: { part: open-clients, rate: 1/s, calls: r }
+  r: { part: retry, like: grpc, attempts: 1, deadline: 5min, calls: s }
+  s: { part: station, servers: unlimited, work: 1ms }
+network: { latency: 5ms }
+faults: [{ kind: partition, groups: [c, s], at: 10s, for: 90s }]
+run: { terminating: true, horizon: 120s, replications: 2 }`
+  expect((await sweep(study(text))).estimate('c.success').estimate).toBe(1)
 })

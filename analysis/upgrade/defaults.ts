@@ -20,7 +20,8 @@ const ofRelease2: Readonly<Record<string, Values>> = {
     maxNeighbours: 80,
     seedChoking: 'fastest',
   },
-  'p2p/chord': { walkBack: 'without a network' },
+  'p2p/chord': { walkBack: 'without a network', deadline: 10 },
+  'p2p/kademlia': { deadline: 10 },
   'rpc/optimistic-update': { backoffCap: 2 },
   'rpc/retries': { backoffCap: 1 },
 }
@@ -31,6 +32,7 @@ const beforeImplied: Values = { 'network.transport': 'datagrams', 'network.route
 /** By preset and key of a part, the value that it had up to release 2.0. */
 const formerOfPresets: Readonly<Record<string, Values>> = {
   envoy: { backoffCap: 0.25 },
+  grpc: { backoffCap: 1 },
   polly: { returns: false },
   istio: {
     backoffCap: 0.25,
@@ -93,7 +95,10 @@ export function withFormerDefaults(
   const ofModel = [...Object.entries(ofRelease2[stored.model] ?? {}), ...formerValuesOfPresets(point)].filter(
     ([name, value]) => had[name] === value && isDefault(name) && (withEffect || ineffective.includes(name)),
   )
-  const ofNetwork = Object.entries(beforeImplied).filter(
+  const ofSystem = Object.keys(point).flatMap((name) =>
+    /^network\.(.*\.)?brokenAfter$/.test(name) ? [[name, 60] as const] : [],
+  )
+  const ofNetwork = [...Object.entries(beforeImplied), ...ofSystem].filter(
     ([name, value]) => withEffect && had[name] === value && isDefault(name),
   )
   return { ...point, ...Object.fromEntries([...former, ...ofModel, ...ofNetwork]) }

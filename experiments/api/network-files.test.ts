@@ -78,6 +78,16 @@ describe.each(['auto', 'packets'])('the load of a link at the level %s', (level)
     expect(runs[0]!.responses['network.maxUtilisation']).toBeCloseTo((500 * 80 * 8) / 1e6, 1)
   })
 
+  it('includes handshakes', async () => {
+    const network = { ...dumbbell, place: { clients: 'left', server: 'right' } }
+    const fix = { like: 'linux', arrivalRate: 50, requestSize: 10, replySize: 10 }
+    const { runs } = await sweep({ model: 'servers/organisation', title: 'Headers', network, fix, run } as never)
+    const { responses } = runs[0]!
+    // Each way, a request has a packet of the handshake, a message and an acknowledgement.
+    const bitsPerRequest = (1e6 * responses['network.maxUtilisation']!) / responses['throughput']!
+    expect(bitsPerRequest / (8 * (40 + 50 + 40))).toBeCloseTo(1, 1)
+  })
+
   it.each(['p2p/chord', 'p2p/kademlia'])('has the headers of %s once', async (model) => {
     const network = { ...dumbbell, place: 'in-turn' }
     const fix = { nodes: 64, protocol: 'running', lookupInterval: 1, lookups: 1e6 }

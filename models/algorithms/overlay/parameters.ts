@@ -5,9 +5,11 @@ import {
   count,
   duration,
   durations,
+  type PlainValue,
   type Resolved,
   share,
 } from '../../framework/model/definition.ts'
+import { hasNetwork } from '../../framework/network/stated.ts'
 
 /** Lookup parameters shared by the overlays, so that they can be compared. */
 export const lookupParameters = {
@@ -48,6 +50,15 @@ export const runningParameters = {
   entryBytes: bytes(4, 'Size of each node address or key in a message.', { max: 65_536 }),
 } as const
 
+/** By default, a lookup may wait for this many dead nodes. */
+const timeoutsPerDeadline = 20
+
+const deadline = duration(
+  '10s',
+  `On a network: time after which the origin gives up a recursive lookup. By default it is at least ${timeoutsPerDeadline} times the timeout.`,
+  { above: 0 },
+)
+
 /** Parameters of the overlays that can run on a network. */
 export const messageParameters = {
   attempts: count(
@@ -58,7 +69,14 @@ export const messageParameters = {
       max: 100,
     },
   ),
-  deadline: duration('10s', 'On a network: time after which the origin gives up a recursive lookup.', { above: 0 }),
+  deadline: {
+    ...deadline,
+    implied: (given: Readonly<Record<string, unknown>>): PlainValue => {
+      if (given['style'] !== 'recursive' || !hasNetwork(given)) return deadline.default
+      const timeout = Number(duration(0, 'A time-out.').parse(given['timeout'] ?? defaultTimeout))
+      return Math.max(Number(deadline.default), timeoutsPerDeadline * timeout)
+    },
+  },
   departure: choice(['silent', 'graceful'], 'On a network: whether a node that leaves tells its neighbours.'),
 }
 

@@ -3,10 +3,10 @@ import { defaultOf } from '../parameters/defaults.ts'
 import type { Parameters, PlainValue } from '../parameters/parameter.ts'
 import { getOrInsert } from '../values/maps.ts'
 import { caught } from '../values/value-problem.ts'
-import type { NetworkUse } from './keys.ts'
+import { type NetworkUse, usualPatience } from './keys.ts'
 import { hasEqualRoutes } from './routes.ts'
 import { siteBuilder, type Sites } from './sites.ts'
-import { hasNetwork } from './stated.ts'
+import { hasHosts } from './stated.ts'
 
 type Given = Readonly<Record<string, unknown>>
 
@@ -14,7 +14,7 @@ type Given = Readonly<Record<string, unknown>>
  * @param own the parameters of the model
  * @param keys those of its network
  */
-export function withImpliedKeys({ refuses = {} }: NetworkUse, own: Parameters, keys: Parameters): Parameters {
+export function withImpliedKeys(use: NetworkUse, own: Parameters, keys: Parameters): Parameters {
   const implying = (name: string, value: PlainValue, impliedBy: (given: Given) => string | undefined): Parameters => {
     const implied = (given: Given): PlainValue => (impliedBy(given) === undefined ? keys[name]!.default : value)
     return { [name]: { ...keys[name]!, implied, impliedBy } }
@@ -22,19 +22,22 @@ export function withImpliedKeys({ refuses = {} }: NetworkUse, own: Parameters, k
   // A product brings its transport, be it the preset of the model or that of any part.
   const likes = Object.entries(own).filter(([, { overTcp = [] }]) => overTcp.length > 0)
   function presetOverTcp(given: Given): string | undefined {
-    if (!hasNetwork(given)) return undefined
+    if (!hasHosts(use, given)) return undefined
     for (const [name, like] of likes) {
       const preset = String(given[name] ?? like.default)
       if (like.overTcp!.includes(preset)) return `${name}=${preset}`
     }
     return undefined
   }
+  const presetOnLinux = (given: Given): string | undefined =>
+    given['network.transport'] === 'datagrams' ? undefined : presetOverTcp(given)
   const equalRoutes = (given: Given): string | undefined =>
     routesMatter(keys, given) ? 'A topology with equal routes' : undefined
   return {
     ...keys,
     ...(likes.length > 0 && implying('network.transport', 'tcp', presetOverTcp)),
-    ...(refuses.routes === undefined && implying('network.routes', 'equal-cost', equalRoutes)),
+    ...(likes.length > 0 && use.ofSystem && implying('network.brokenAfter', usualPatience, presetOnLinux)),
+    ...(use.refuses?.routes === undefined && implying('network.routes', 'equal-cost', equalRoutes)),
   }
 }
 

@@ -17,7 +17,7 @@ import { didYouMean, namesNear } from '../values/suggest.ts'
 import { choiceProblem } from './check-faults.ts'
 import { leastQueue } from './constants.ts'
 import { ofSites, siteNames, writeNames } from './faults.ts'
-import { hasNetwork, isOfNetwork, replacedBy, sources } from './stated.ts'
+import { hasHosts, hasNetwork, isOfNetwork, replacedBy, sources } from './stated.ts'
 import { largest, type Sites, sitesParameter } from './sites.ts'
 import { toDigits } from '../values/numbers.ts'
 
@@ -39,8 +39,8 @@ export interface NetworkUse<Values = never, Role extends string = string> {
   readonly keepsAlways?: true
   /** Its own parameters that a network makes void, each with the key to use in its place. */
   readonly replaces?: Readonly<Record<string, string>>
-  /** @internal If the network is optional, a fault implies one. These keys then take the defaults of its own parameters. */
-  readonly equivalent?: { readonly [K in NetworkKey]?: string }
+  /** @internal Set if faults need no network. `build` then gets one without delays, to use behind its own links. */
+  readonly ownLinks?: true
   /** Its own parameters and metrics that apply only on a network. */
   readonly only?: readonly string[]
   /** The keys that it cannot honour, each with the reason. `crashes` stands for the faults `crash` and `churn`. */
@@ -137,7 +137,7 @@ const keysOfSystems = {
  * The time without an acknowledgement after which Linux gives up a connection, s.
  * @source Documentation/networking/ip-sysctl.rst, under tcp_retries2
  */
-const usualPatience = 924.6
+export const usualPatience = 924.6
 
 /** What `brokenAfter` is in a protocol. */
 const brokenAfterOfProtocols = duration(
@@ -298,8 +298,10 @@ export function networkProblem(use: NetworkUse, parameters: Parameters, p: Value
     if (reason !== undefined) return `${name} does not apply to this model: ${reason}.`
   }
   const [source, second] = sources.filter((name) => p[name] !== undefined)
+  const isOfFaults = (name: string): boolean => name === 'network.faults' || name === 'network.transport'
+  if (source === undefined && hasHosts(use, p) && set.every(isOfFaults)) return faultsProblem(use, settingsOf(use, p))
   if (source === undefined)
-    return `${set[0]} needs a network: give network.latency, which may be 0, network.matrix or network.topology.`
+    return `${set.find((name) => !isOfFaults(name)) ?? set[0]} needs a network: give network.latency, which may be 0, network.matrix or network.topology.`
   if (second !== undefined) {
     const advice = source === sources[0] ? ' The keys linkLatency, accessLatency and jitter add to sites.' : ''
     return `${source} and ${second} exclude each other: remove one.${advice}`

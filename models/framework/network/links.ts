@@ -85,6 +85,11 @@ export class Links {
     this.headOfLine?.note(from, to, bytes, isTransfer)
   }
 
+  /** Counts a packet of a handshake in the utilisations. */
+  countHandshake(from: number, to: number): void {
+    if (!this.hasPackets) this.offerOnRoute(from, to, 0, 8 * this.header, false, this.context.equalCost?.nextFlow ?? 0)
+  }
+
   /** A sender has withdrawn the rest of a message. */
   withdraw(from: number, to: number, bytes: number): void {
     const { layout, equalCost, settings } = this.context

@@ -127,33 +127,29 @@ const sockets: RealProgram = {
   common: { like: 'linux', organisation: 'pool', cpu: 'deterministic(0)' },
   run: { warmUp: 15, horizon: 615, replications: 8 },
   limits: { rejection: 0.1, p99Latency: 0.25, meanLatency: 0.1 },
-  settings: withMisses(
-    '4 threads, backlog 4',
-    ['meanLatency', 'p99Latency'],
-    halves(
-      {
-        '1 thread, backlog 1, one SYN': { ...daemon(1, 1, 4, 'deterministic(0.2)'), ...once },
-        '2 threads, backlog 3, one SYN': { ...daemon(2, 3, 10, 'exponential(0.2)'), ...once },
-        '1 thread, backlog 2': daemon(1, 2, 4, 'deterministic(0.2)'),
-        '2 threads, backlog 1': daemon(2, 1, 8, 'deterministic(0.2)'),
-        '30 clients, one SYN': { ...closedLoop(2, 4, 30, 0.1, 'exponential(0.2)'), ...once },
-        '20 clients': closedLoop(1, 2, 20, 0.01, 'exponential(0.2)'),
-        '30 clients, constant service': closedLoop(1, 2, 30, 0.1, 'deterministic(0.2)'),
-        'overload, constant service': daemon(1, 2, 6, 'deterministic(0.2)'),
-        '25 clients, time-out of 2.5 s': { ...closedLoop(1, 3, 25, 0.3, 'exponential(0.15)'), connectTimeout: 2.5 },
-        '40 clients, constant service, time-out of 10 s': {
-          ...closedLoop(2, 2, 40, 0.2, 'deterministic(0.5)'),
-          connectTimeout: 10,
-        },
-        '40 clients': closedLoop(2, 3, 40, 0.05, 'exponential(0.5)'),
+  settings: halves(
+    {
+      '1 thread, backlog 1, one SYN': { ...daemon(1, 1, 4, 'deterministic(0.2)'), ...once },
+      '2 threads, backlog 3, one SYN': { ...daemon(2, 3, 10, 'exponential(0.2)'), ...once },
+      '1 thread, backlog 2': daemon(1, 2, 4, 'deterministic(0.2)'),
+      '2 threads, backlog 1': daemon(2, 1, 8, 'deterministic(0.2)'),
+      '30 clients, one SYN': { ...closedLoop(2, 4, 30, 0.1, 'exponential(0.2)'), ...once },
+      '20 clients': closedLoop(1, 2, 20, 0.01, 'exponential(0.2)'),
+      '30 clients, constant service': closedLoop(1, 2, 30, 0.1, 'deterministic(0.2)'),
+      'overload, constant service': daemon(1, 2, 6, 'deterministic(0.2)'),
+      '25 clients, time-out of 2.5 s': { ...closedLoop(1, 3, 25, 0.3, 'exponential(0.15)'), connectTimeout: 2.5 },
+      '40 clients, constant service, time-out of 10 s': {
+        ...closedLoop(2, 2, 40, 0.2, 'deterministic(0.5)'),
+        connectTimeout: 10,
       },
-      {
-        '3 threads, backlog 2, one SYN': { ...daemon(3, 2, 19, 'exponential(0.15)'), ...once },
-        '1 thread, backlog 5, one SYN': { ...daemon(1, 5, 11, 'deterministic(0.1)'), ...once },
-        '4 threads, backlog 4': daemon(4, 4, 11, 'exponential(0.3)'),
-        '1 thread, backlog 3': daemon(1, 3, 7.5, 'exponential(0.1)'),
-      },
-    ),
+      '40 clients': closedLoop(2, 3, 40, 0.05, 'exponential(0.5)'),
+    },
+    {
+      '3 threads, backlog 2, one SYN': { ...daemon(3, 2, 19, 'exponential(0.15)'), ...once },
+      '1 thread, backlog 5, one SYN': { ...daemon(1, 5, 11, 'deterministic(0.1)'), ...once },
+      '4 threads, backlog 4': daemon(4, 4, 11, 'exponential(0.3)'),
+      '1 thread, backlog 3': daemon(1, 3, 7.5, 'exponential(0.1)'),
+    },
   ),
 }
 

@@ -49,9 +49,14 @@ describe('the back-off', () => {
   })
 
   it('is refused if the cap of a preset would shorten a stated base', () => {
-    expect(() => run({ like: 'grpc', backoffBase: '2s' })).toThrow('backoffBase is above backoffCap, which is 1s')
+    expect(() => run({ like: 'openai', backoffBase: '9s' })).toThrow('backoffBase is above backoffCap, which is 8s')
     const stated = { like: 'grpc', retryOn: 'all', jitter: 'none', backoffBase: '2s', backoffCap: '5s' }
     expect(run(stated).times).toEqual([0, 2, 6, 11])
+  })
+
+  it("is not capped by the values of gRPC's example", () => {
+    const stated = { like: 'grpc', retryOn: 'all', jitter: 'none', backoffBase: '500ms', backoffFactor: 4 }
+    expect(run(stated).times).toEqual([0, 0.5, 2.5, 10.5])
   })
 
   it('keeps a stated cap that is below the base, as the stored runs of Envoy in 2.0.0 have', () => {

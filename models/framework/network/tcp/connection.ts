@@ -276,7 +276,8 @@ export abstract class Connection<Message extends Written = Written> {
   /** Sends a packet of the handshake. */
   private sendHeader(from: number, to: number, onArrival: () => void): void {
     if (this.isCut(from, to)) return
-    const { faults, level } = this.network
+    const { faults, level, links } = this.network
+    links?.countHandshake(from, to)
     const delay = this.drawDelay(from, to)
     const arrive = (): void => {
       if (faults?.separates(from, to) !== true && !this.isLost(from, to)) onArrival()
