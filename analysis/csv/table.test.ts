@@ -106,6 +106,15 @@ describe('a table as people save it', () => {
     expect(rows[1]!.line).toBe(text.split('\n').length - 1)
   })
 
+  it.each([
+    'Time,200,404\n05.01.2026 09:07:00,120,3\n',
+    'Time;ok;404\n05.01.2026 09:07:00;120;3\n',
+    '200\t404\ttime (s)\n120\t3\t0,5\n',
+  ])('reads %j, whose names are numbers, the same with a title', (text) => {
+    for (const title of ['Load by status\n', 'Load by status, 5 Jan\n\n'])
+      expect(cells(title + text)).toEqual(cells(text))
+  })
+
   it('takes the name of a single column for no title', () => {
     expect(cells('latency\n1,5\n2,5\n')).toEqual([['latency'], ['1,5'], ['2,5']])
     expect(cells('time\nJan 5, 2026\nJan 6, 2026\n')[0]).toEqual(['time'])

@@ -58,7 +58,9 @@ const titleLines = 20
 /** A number, a date or a time, or a piece of `uniform(1, 2)`. `95th` and `99%` are names. */
 const noName = /^[-+]?[\d.]+(?:$|[ :/-]|[mµun]?s$)|\([^)]*$/
 
-/** Empties the lines of a title: those of one cell or of prose, above a row of several names. */
+const numeric = /^[-+]?\.?\d/
+
+/** Empties the lines of a title: those of one cell or of prose, above a header of several cells. */
 function withoutTitle(text: string, comments: boolean): string {
   const lines = text.split('\n', titleLines)
   const isFilled = (line: string): boolean => /[^\s,;"]/.test(line) && !(comments && /^\s*#/.test(line))
@@ -75,14 +77,19 @@ function withoutTitle(text: string, comments: boolean): string {
 /** @param isApart whether an empty line is between them and the header */
 function isTitle(lines: readonly string[], header: string, firstRow: string, isApart: boolean): boolean {
   const separator = separatorOf(header, firstRow)
-  const cellsOf = (line: string): string[] =>
+  const split = (line: string): string[] =>
     line
       .replace(/"([^"]*)"/g, (_, quoted: string) => quoted.replaceAll(separator, ' '))
       .split(separator)
       .map((cell) => cell.trim())
-      .filter(Boolean)
+  const cellsOf = (line: string): string[] => split(line).filter(Boolean)
   const names = cellsOf(header)
-  if (names.length < 2 || !firstRow.includes(separator) || names.some((name) => noName.test(name))) return false
+  const below = split(firstRow)
+  // Beside a name above a number or a date, other names may be numbers, as in `time,200,404`.
+  const namesNumbers = (cell: string, column: number): boolean =>
+    /^[@_]?\p{L}/u.test(cell) && !noName.test(cell) && numeric.test(below[column] ?? '')
+  const isHeader = !names.some((name) => noName.test(name)) || split(header).some(namesNumbers)
+  if (names.length < 2 || !firstRow.includes(separator) || !isHeader) return false
   const isSetOff = isApart && cellsOf(firstRow).some((cell) => noName.test(cell))
   const isProse = (line: string): boolean =>
     line.includes(', ') && !header.includes(', ') && (isSetOff || cellsOf(line).length < names.length)
