@@ -3,10 +3,12 @@ import { Simulation } from '../../engine/index.ts'
 import { filesOf, listenToFiles, withFiles } from '../../models/framework/parameters/data/input-texts.ts'
 import { columnNumbers, columnValue } from '../../models/framework/parameters/data/data-column.ts'
 import { arrivalPattern, file, law, type Parameter } from '../../models/framework/model/definition.ts'
+import { durations } from '../../models/framework/parameters/quantities.ts'
 import { inputReader } from './input-reader.ts'
 
 const files: Readonly<Record<string, string>> = {
   'data/waits.csv': '# measured on Monday\ntime;service (ms)\n0,5;100\n1;200\n2,5;60\n',
+  'signed.csv': 'service (ms)\n50\n0\n-1\n50\n',
   'numbers.txt': '3\n1\n2\n',
   'log.csv': 'latency_ms\n20\n40\n',
   'requests.csv': 'at,user\n2026-01-05T08:59:59.5Z,1\n2026-01-05 09:00:01,2\n2026-01-05T10:00:01+01:00,3\n',
@@ -40,6 +42,12 @@ describe('a law of a column', () => {
     expect([drawn.mean, drawn.variance]).toEqual([expect.closeTo(0.12), expect.closeTo(0.0104 / 3)])
     expect(resolved(service, 'trace(numbers.txt)').mean).toBe(2)
     expect(resolved(service, 'trace(log.csv latency_ms)').mean).toBeCloseTo(0.03)
+  })
+
+  it.each(['trace', 'empirical'])('of durations is refused by %s at its first negative value', (form) => {
+    const text = `${form}(signed.csv)`
+    expect(() => resolved(durations('1s', 'Work.'), text)).toThrow('has a negative value at signed.csv:4')
+    expect(resolved(law({ default: '0', unit: 's', doc: 'Clock offset.' }), text).mean).toBeCloseTo(0.099 / 4, 12)
   })
 
   it('is known by its numbers, which go along with a run', () => {

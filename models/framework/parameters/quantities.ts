@@ -1,6 +1,17 @@
 import { durationProblem, isOftenNegative, negativeProblem } from '../values/durations.ts'
 import { formatQuantity } from '../values/quantity.ts'
-import { integer, law, type Limit, type OpenRange, type Parameter, type Range, real } from './parameter.ts'
+import { ValueProblem } from '../values/value-problem.ts'
+import { negativeCell } from './data/joined-rows.ts'
+import {
+  integer,
+  law,
+  type Limit,
+  type OpenRange,
+  type Parameter,
+  type PlainValue,
+  type Range,
+  real,
+} from './parameter.ts'
 import type { Law } from '../../../engine/index.ts'
 
 // The quantities that most models ask for, each with its unit and the range that it has by nature.
@@ -16,9 +27,17 @@ export function duration(value: number | string, doc: string, bounds: Bounds = {
   return real({ default: value, unit: 's', doc, ...within(bounds, { min: 0 }) })
 }
 
-/** A distribution of durations in s, such as `exponential(10ms)`. */
+/** A distribution of durations in s, such as `exponential(10ms)`. A column of a file with a negative value is refused. */
 export function durations(value: string, doc: string): Parameter<Law> {
-  return law({ default: value, unit: 's', doc })
+  const plain = law({ default: value, unit: 's', doc })
+  const parse = (input: unknown): PlainValue => {
+    const parsed = plain.parse(input)
+    const cell = negativeCell(parsed)
+    if (cell === undefined) return parsed
+    const expected = 'durations >= 0, and an empty cell where a value is missing'
+    throw new ValueProblem(input, expected, `has a negative value at ${cell}`)
+  }
+  return { ...plain, parse }
 }
 
 /**

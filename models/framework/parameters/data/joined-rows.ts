@@ -63,6 +63,15 @@ export function tellOfEmptyCells(column: string): void {
   if (empty !== undefined) tellOfFile(`${empty.text} and are left out.`)
 }
 
+/** The file and line of the first negative number in the column of a distribution; undefined if there is none. */
+export function negativeCell(value: unknown): string | undefined {
+  const [column = ''] = [...columnsIn(value, 'trace'), ...columnsIn(value, 'empirical')]
+  const rows = rowsOfColumns.get(column)
+  if (rows === undefined) return undefined
+  const row = rows.numbers.findIndex((number) => number < 0)
+  return row < 0 ? undefined : `${rows.path}:${rows.lines[row]}`
+}
+
 /** A column that a parameter replays. */
 interface Trace extends Rows {
   readonly name: string
