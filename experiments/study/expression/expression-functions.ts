@@ -1,3 +1,4 @@
+import { asNumber } from '../../../analysis/csv/cell-values.ts'
 import { type Law, math } from '../../../engine/index.ts'
 import { lawOf } from '../../../models/framework/parameters/data/data-column.ts'
 import type { PlainValue } from '../../../models/framework/parameters/parameter.ts'
@@ -18,7 +19,7 @@ const numeric = (call: (...values: number[]) => number, least: number, most = le
 })
 /** Builds the text of a distribution, such as `exponential(1 / rate)`. */
 const lawText = (name: string, arguments_: number): Record<string, ExpressionFunction> => ({
-  [name]: { arity: [arguments_, arguments_], call: (...values) => `${name}(${values.join(', ')})` },
+  [name]: { arity: [arguments_, arguments_], call: (...values) => `${name}(${values.map(asNumber).join(', ')})` },
 })
 const ofLaw = (read: (law: Law) => number): ExpressionFunction => ({
   arity: [1, 1],
@@ -74,8 +75,9 @@ export function shown(value: PlainValue): string {
   return typeof value === 'string' ? `the text "${value}"` : String(value)
 }
 
-/** A value to compute with: `unlimited`, which some parameters may be, is more than any number. */
+/** A value to compute with. A constant distribution is its number, and `unlimited` is more than any number. */
 export function numberOf(value: PlainValue): number | undefined {
   if (typeof value === 'number') return value
-  return value === 'unlimited' ? Infinity : undefined
+  const number = value === 'unlimited' ? Infinity : asNumber(value)
+  return typeof number === 'number' ? number : undefined
 }

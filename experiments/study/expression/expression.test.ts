@@ -64,6 +64,16 @@ describe('an expression', () => {
     expect(holds('room != 3', 'unlimited')).toBe(true)
   })
 
+  it.each([
+    ['5ms - 2 * latency', 0.003],
+    ['max(latency, 0) + mean(latency)', 0.002],
+    ['latency == 1ms and latency != 2ms and latency < 2ms', true],
+    ["latency == 'deterministic(0.001)' and latency != 'exponential(0.001)'", true],
+    ['exponential(latency)', 'exponential(0.001)'],
+  ])('takes a constant distribution for its number in %s', (text, expected) => {
+    expect(parseExpression(text, ['latency']).evaluate({ latency: 'deterministic(0.001)' })).toBe(expected)
+  })
+
   it('takes a name with dots for one name, whatever its parts are called', () => {
     const parts = { web: 2, 'web.copies': 3, 'web.ms': 5, 'not.and.this': 7, 'cache.starts': 'full' }
     const expression = parseExpression(

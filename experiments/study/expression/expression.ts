@@ -181,7 +181,8 @@ function computed({ token, operands }: Tree, [first, second, third]: readonly Ru
     throw wrong('takes numbers', shown(value))
   }
   const same = (a: PlainValue, b: PlainValue): boolean => {
-    if (isMixed || typeof a === typeof b || (numberOf(a) !== undefined && numberOf(b) !== undefined)) return a === b
+    if (numberOf(a) !== undefined && numberOf(b) !== undefined) return numberOf(a) === numberOf(b)
+    if (isMixed || typeof a === typeof b) return a === b
     throw wrong('compares values of the same type', `${shown(a)} and ${shown(b)}`)
   }
   if (operands.length === 1) {

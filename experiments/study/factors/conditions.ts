@@ -1,8 +1,9 @@
-import type { Model, PlainValue } from '../../../models/framework/model/definition.ts'
+import { asNumber } from '../../../analysis/csv/cell-values.ts'
+import type { Model, Parameter, PlainValue } from '../../../models/framework/model/definition.ts'
 import { tellOfFile } from '../../../models/framework/parameters/data/input-texts.ts'
 import { withDefaults } from '../../../models/framework/parameters/defaults.ts'
 import { didYouMean } from '../../../models/framework/values/suggest.ts'
-import { show } from '../../../models/framework/values/value-problem.ts'
+import { caught, show, ValueProblem } from '../../../models/framework/values/value-problem.ts'
 import { ExpressionProblem, parseExpression } from '../expression/expression.ts'
 import type { Assignment } from './design.ts'
 import type { Place } from '../text/place.ts'
@@ -51,7 +52,7 @@ export function pointFilter(study: Place, content: StudyContent, model: Model, f
       if (Object.hasOwn(row, name)) continue
       const value = compute(scope, row)
       scope[name] = explaining(
-        () => (set.includes(name) ? model.parameters[name]!.parse(value) : value),
+        () => (set.includes(name) ? derivedValue(model.parameters[name]!, value) : value),
         ({ expected }) => place.error(`derive.${name} is ${show(value)}${at(row)}; expected ${expected}`),
       )
     }
@@ -69,6 +70,12 @@ export function pointFilter(study: Place, content: StudyContent, model: Model, f
       return { ...fixed, ...row, ...Object.fromEntries(set.map((name) => [name, scope[name]!])) }
     },
   }
+}
+
+/** A parameter that takes only numbers gets the number of a constant distribution. */
+function derivedValue(parameter: Parameter, value: PlainValue): PlainValue {
+  const parsed = caught(ValueProblem, () => parameter.parse(value))
+  return parsed instanceof ValueProblem ? parameter.parse(asNumber(value)) : parsed
 }
 
 /** What is derived is a parameter, or has a name that expressions can use. */

@@ -66,6 +66,12 @@ describe('expressions', () => {
     expect(points.map(({ arrivalRate }) => arrivalRate)).toEqual([2.5, 2.5])
   })
 
+  it('derive a number from a constant distribution', async () => {
+    const text = 'model: rpc/retries\nvary: { executionTime: [1ms, 2ms] }\nderive: { timeout: executionTime }\n'
+    const { points } = await parseStudy({ name: 'load', file: 'load.yaml' }, text)
+    expect(points.map(({ timeout }) => timeout)).toEqual([0.001, 0.002])
+  })
+
   it('derive parameters, from names of their own too', async () => {
     const text = 'vary: { servers: [1, 2] }\nderive: { load: 0.8, arrivalRate: load * servers * serviceRate }\n'
     expect(await pairs(text)).toEqual([

@@ -4,6 +4,7 @@
  * and `search-options.ts` gives a search its journal and its time budget.
  * @module
  */
+import { asNumber } from '../../../analysis/csv/cell-values.ts'
 import { formatCompared, formatEstimate, formatValue } from '../../../analysis/format.ts'
 import { list, many } from '../../../analysis/words.ts'
 import type { Limit, LimitQuestion } from '../limit/find-limit.ts'
@@ -103,12 +104,15 @@ const ofLoad = { kind: 'real', unit: '1', format: (factor: unknown) => `${String
 /** @throws unless the parameter is a number that can be made larger */
 function checkVaried({ model, values }: SingleRunStudy, vary: string): void {
   if (vary === 'load' && model.system !== undefined && !(vary in values)) return
-  const numbers = Object.entries(model.parameters).filter(([, { kind }]) => kind === 'real' || kind === 'integer')
+  const isNumber = (name: string): boolean => typeof asNumber(values[name]) === 'number'
+  const numbers = Object.entries(model.parameters).filter(
+    ([name, { kind }]) => kind === 'real' || kind === 'integer' || (kind === 'law' && isNumber(name)),
+  )
   const names = numbers.map(([name]) => name)
   if (!names.includes(vary)) throw new Error(`--vary ${vary}: expected a numeric parameter: ${names.join(', ')}.`)
   if (patternOf({ model, values }, vary) !== undefined) return
-  if (typeof values[vary] !== 'number' || values[vary] === 0)
-    throw new Error(`--vary ${vary}: it is ${values[vary]}; give a starting value with --set ${vary}=...`)
+  if (!isNumber(vary) || asNumber(values[vary]) === 0)
+    throw new Error(`--vary ${vary}: it is ${asNumber(values[vary])}; give a starting value with --set ${vary}=...`)
 }
 
 /** The arrivals that a parameter stands for, where they are more than a rate; undefined for a distribution of times. */

@@ -6,6 +6,7 @@
  * absent.
  * @module
  */
+import { asNumber } from '../../../analysis/csv/cell-values.ts'
 import { unendedRuns } from '../../../analysis/unended.ts'
 import { timesPattern } from '../../../models/framework/parameters/arrivals/arrival-pattern.ts'
 import { defaultAxis } from '../search/space.ts'
@@ -31,8 +32,8 @@ import { roundedPercent } from '../../../models/framework/values/numbers.ts'
 
 export interface LimitQuestion extends CriterionOptions {
   /**
-   * Name of the parameter: a real, an integer, or a pattern of arrivals, of which a factor is searched. In a system
-   * without such a parameter, `load` is a factor on all clients.
+   * Name of the parameter: a real, an integer, a constant distribution, or a pattern of arrivals, of which a factor is
+   * searched. In a system without such a parameter, `load` is a factor on all clients.
    */
   readonly vary: string
   /** Whether the objective holds above the limit and not below it, as for a number of servers. */
@@ -240,7 +241,7 @@ function* findByBisection(
   { onProbe, isLast, events = atMost === undefined ? eventsOfRound : Infinity }: LimitOptions,
 ): Steps<SearchResult> {
   const { model, description } = study
-  const given = study.values[vary]
+  const given = asNumber(study.values[vary])
   const start = typeof given === 'string' ? 1 : Number(given ?? 1)
   const changeAt =
     given === undefined
