@@ -102,6 +102,30 @@ describe('a stated value selects the mode that its model declares', () => {
   })
 })
 
+describe('faults of RPC without a network', () => {
+  const crash = '[{ kind: crash, role: server, at: 1s, for: 100ms }]'
+
+  it.each([
+    ['fixed', `network: { faults: ${crash} }`],
+    ['varied', `fix: { like: grpc, deadline: 1s }\nvary: { network.faults: [none, '${crash}'] }`],
+  ])('are in the results, which can be reproduced: %s', async (name, keys) => {
+    const results = join(folder.path, `${name}-faults`)
+    await runHere('sweep', study(`model: rpc/retries\n${keys}`), '--out', results, '--executor', 'serial', ...short)
+    expect(readFileSync(join(results, 'runs.csv'), 'utf8')).toContain('kind: crash')
+    expect(await runHere('reproduce', results, '--jobs', '1')).toMatchObject({ code: 0 })
+  })
+
+  it('do not admit a stated transport, which would not make the links reliable', () => {
+    const parameters = { 'network.faults': crash, 'network.transport': 'tcp' }
+    expect(() => simulate(rpc, { parameters })).toThrow(/network.transport needs a network/)
+  })
+
+  it('cannot name a site', () => {
+    const parameters = { 'network.faults': '[{ kind: link, between: [clients, server] }]' }
+    expect(() => simulate(rpc, { parameters })).toThrow(/only a matrix or a topology has sites/)
+  })
+})
+
 describe('a value without effect', () => {
   it.each([
     ['fix: { load: closed }\nvary: { arrivalRate: [300/s, 100/s] }', /:3:9: "arrivalRate" has no effect while load is/],

@@ -7,7 +7,7 @@ import type {
 } from '../../analysis/record.ts'
 import { declaredAdded } from '../../models/framework/model/added.ts'
 import { inModelOrder, metricNamed } from '../../models/framework/metrics/percentiles.ts'
-import { hasNetwork, isOfNetwork } from '../../models/framework/network/stated.ts'
+import { hasHosts, hasNetwork, isOfNetwork } from '../../models/framework/network/stated.ts'
 import type { Model, PlainValue } from '../../models/framework/model/definition.ts'
 import type { StatedWindow } from '../../models/framework/model/plan.ts'
 import { statesWindow } from './run-settings/default-windows.ts'
@@ -105,6 +105,8 @@ export function plannedStudy({ model, data }: FoundModel, decided: Decided): Pla
   const added = declaredAdded(model)
   // A search has no points yet.
   const isShown = (one: string): boolean => !isOfNetwork(model, one) || points.length === 0 || points.some(hasNetwork)
+  // Faults may need no network. Such a run has no metrics of a network, but its point includes the keys.
+  const hasKeys = points.some((point) => model.network !== undefined && hasHosts(model.network, point))
   const description: StudyDescription = {
     name,
     title,
@@ -112,7 +114,7 @@ export function plannedStudy({ model, data }: FoundModel, decided: Decided): Pla
     ...(parts && { parts }),
     ...(data && { data }),
     parameters: Object.entries(model.parameters)
-      .filter(([one]) => isShown(one))
+      .filter(([one]) => hasKeys || isShown(one))
       .map(([parameter, { unit }]) => ({ name: parameter, unit })),
     ...(added && { added }),
     ...(model.free && { free: model.free }),

@@ -1,5 +1,6 @@
 /** The keys of `network` as parameters of a model, and what is wrong with a combination of them. */
 import type { Law } from '../../../engine/index.ts'
+import { defaultOf } from '../parameters/defaults.ts'
 import { faultsIn } from '../parameters/faults/parameter.ts'
 import { readFlow } from '../parameters/faults/flow-text.ts'
 import {
@@ -298,7 +299,9 @@ export function networkProblem(use: NetworkUse, parameters: Parameters, p: Value
     if (reason !== undefined) return `${name} does not apply to this model: ${reason}.`
   }
   const [source, second] = sources.filter((name) => p[name] !== undefined)
-  const isOfFaults = (name: string): boolean => name === 'network.faults' || name === 'network.transport'
+  // A model's own links lose messages whatever the transport, so only that of a preset needs no network.
+  const isOfFaults = (name: string): boolean =>
+    name === 'network.faults' || (name === 'network.transport' && p[name] === defaultOf(parameters, name, p))
   if (source === undefined && hasHosts(use, p) && set.every(isOfFaults)) return faultsProblem(use, settingsOf(use, p))
   if (source === undefined)
     return `${set.find((name) => !isOfFaults(name)) ?? set[0]} needs a network: give network.latency, which may be 0, network.matrix or network.topology.`
@@ -335,10 +338,11 @@ function linksProblem(use: NetworkUse, s: NetworkSettings): string | undefined {
   return undefined
 }
 
-function unknownSite({ sites: { names }, latency }: NetworkSettings, given: readonly string[]): string | undefined {
+function unknownSite({ sites }: NetworkSettings, given: readonly string[]): string | undefined {
+  const { names } = sites
   const name = given.find((one) => !names.includes(one))
   if (name === undefined) return undefined
-  if (latency !== undefined) return `names the site "${name}", and only a matrix or a topology has sites.`
+  if (sites === oneSite) return `names the site "${name}", and only a matrix or a topology has sites.`
   return `names the site "${name}", which the network does not have.${didYouMean(name, names)} It has: ${namesNear(name, names)}.`
 }
 
