@@ -162,6 +162,8 @@ const protocol: Claim[] = [
         arrivalRate: 16,
         atDead: 'give up',
         fingersPerRound: 52,
+        // The formula has no wrong answers.
+        walkBack: 'always',
       })
       .run({ warmUp: 200, horizon: Infinity, replications: 24 })
       .precision(0.16)
