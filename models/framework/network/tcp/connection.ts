@@ -15,6 +15,7 @@ import { tcpOptions } from '../constants.ts'
 import type { Jitter } from '../jitter.ts'
 import type { NetworkSettings } from '../keys.ts'
 import type { Layout } from '../layout.ts'
+import type { Links } from '../links.ts'
 import type { OnLinks, Recorder } from '../record/recorder.ts'
 import type { Level } from '../levels.ts'
 import type { Socket, Withdrawal } from '../sending.ts'
@@ -32,6 +33,7 @@ export interface NetworkOfConnections {
   readonly jitter: Jitter
   readonly record: Recorder | undefined
   readonly faults: FaultLayer | undefined
+  readonly links: Links | undefined
 }
 
 /** A message that a connection has yet to deliver. */
