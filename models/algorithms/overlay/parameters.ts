@@ -50,12 +50,17 @@ export const runningParameters = {
   entryBytes: bytes(4, 'Size of each node address or key in a message.', { max: 65_536 }),
 } as const
 
-/** By default, a lookup may wait for this many dead nodes. */
-const timeoutsPerDeadline = 20
+/** By default, a lookup may take this many time-outs, or this many mean latencies. */
+const stepsPerDeadline = 20
+
+const meanOf = (given: unknown): number => {
+  const time = durations('0s', 'A time.')
+  return time.resolve(time.parse(given)).mean
+}
 
 const deadline = duration(
   '10s',
-  `On a network: time after which the origin gives up a recursive lookup. By default it is at least ${timeoutsPerDeadline} times the timeout.`,
+  `On a network: time after which the origin gives up a recursive lookup. By default it is at least ${stepsPerDeadline} times the timeout, and as many times network.latency.`,
   { above: 0 },
 )
 
@@ -73,8 +78,9 @@ export const messageParameters = {
     ...deadline,
     implied: (given: Readonly<Record<string, unknown>>): PlainValue => {
       if (given['style'] !== 'recursive' || !hasNetwork(given)) return deadline.default
-      const timeout = Number(duration(0, 'A time-out.').parse(given['timeout'] ?? defaultTimeout))
-      return Math.max(Number(deadline.default), timeoutsPerDeadline * timeout)
+      const { timeout = defaultTimeout, 'network.latency': latency = 'none' } = given
+      const step = Math.max(meanOf(timeout), latency === 'none' ? 0 : meanOf(latency))
+      return step < Infinity ? Math.max(Number(deadline.default), stepsPerDeadline * step) : deadline.default
     },
   },
   departure: choice(['silent', 'graceful'], 'On a network: whether a node that leaves tells its neighbours.'),

@@ -2,7 +2,7 @@
  * Gives a model that declares `network` the parameters and metrics of one, and those of its operations. At their
  * defaults they are no part of the id of a run, and the tables of a study that states no network leave them out.
  */
-import { type LossFault, Simulation } from '../../../engine/index.ts'
+import { laws as distributions, type LossFault, Simulation } from '../../../engine/index.ts'
 import type { Metric, Metrics } from '../metrics/metric.ts'
 import { onRunEnd } from '../metrics/run-end.ts'
 import { crashTimes, needOfNodes } from '../network/check-faults.ts'
@@ -118,7 +118,9 @@ export function withNetwork(model: Model): Model {
     build(sim, p) {
       const isStated = hasNetwork(p)
       const network =
-        hasHosts(use, p) || !use.optional ? new ModelNetwork(sim, use, settingsOf(use, p), intensityOf(p)) : undefined
+        hasHosts(use, p) || !use.optional
+          ? new ModelNetwork(sim, use, settingsOf(use, withOwnLatency(use, p)), intensityOf(p))
+          : undefined
       if (network) spectatorOf(sim)?.roles?.(network.settings.roles)
       if (operations) network!.operations = Object.keys(operations)
       const modelResponses = (model.build as Build)(sim, p, network)
@@ -140,6 +142,12 @@ export function withNetwork(model: Model): Model {
       }
     },
   }
+}
+
+/** Without a network, the hosts that faults strike are as far apart as the model's own links say. */
+function withOwnLatency({ ownLinks }: NetworkUse, p: Values): Values {
+  if (ownLinks === undefined || hasNetwork(p)) return p
+  return { ...p, 'network.latency': distributions.deterministic(Number(p[ownLinks.latency])) }
 }
 
 /** Whether a model without a network is the same as on one without latency. */

@@ -40,8 +40,8 @@ export interface NetworkUse<Values = never, Role extends string = string> {
   readonly keepsAlways?: true
   /** Its own parameters that a network makes void, each with the key to use in its place. */
   readonly replaces?: Readonly<Record<string, string>>
-  /** @internal Set if faults need no network. `build` then gets one without delays, to use behind its own links. */
-  readonly ownLinks?: true
+  /** @internal Present if faults need no network. `build` then gets one that has only the latency of this parameter. */
+  readonly ownLinks?: { readonly latency: string }
   /** Its own parameters and metrics that apply only on a network. */
   readonly only?: readonly string[]
   /** The keys that it cannot honour, each with the reason. `crashes` stands for the faults `crash` and `churn`. */

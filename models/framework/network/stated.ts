@@ -8,10 +8,10 @@ export const hasNetwork = (values: Readonly<Record<string, unknown>>): boolean =
   sources.some((name) => (values[name] ?? 'none') !== 'none')
 
 /** Whether some parameters, plain or resolved, state a network, or faults of a model that needs none for them. */
-export function hasHosts(use: { readonly ownLinks?: true }, values: Readonly<Record<string, unknown>>): boolean {
+export function hasHosts(use: { readonly ownLinks?: object }, values: Readonly<Record<string, unknown>>): boolean {
   const faults = values['network.faults'] ?? 'none'
   const hasFaults = Array.isArray(faults) ? faults.length > 0 : faults !== 'none'
-  return hasNetwork(values) || (use.ownLinks === true && hasFaults)
+  return hasNetwork(values) || (use.ownLinks !== undefined && hasFaults)
 }
 
 /** Whether a parameter or metric of a model applies only on a network. */

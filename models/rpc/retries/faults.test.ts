@@ -229,22 +229,24 @@ describe('without a network', () => {
       expect(struck[metric]! / plain[metric]!).toBeCloseTo(1, 2)
   })
 
-  it.each(['crash, role: server', 'pause, role: server', 'partition, groups: [clients, server]'])(
-    'a %s means the same as on a network',
-    (fault) => {
-      const { 'network.latency': latency, ...call } = oneCall
-      const faults = { 'network.faults': `[{kind: ${fault}, at: 0.5s, for: 2s}]` }
-      const onLinks = responses({
-        ...call,
-        ...faults,
-        latency: latency!,
-        bandwidth: 'unlimited',
-        requestLoss: 0,
-        replyLoss: 0,
-      })
-      const onNetwork = responses({ ...oneCall, ...faults })
-      for (const metric of ['success', 'meanLatency', 'transmissions', 'executions'])
-        expect(onLinks[metric]).toBeCloseTo(onNetwork[metric]!, 9)
-    },
-  )
+  // The reply leaves at 1.3 s.
+  it.each(
+    ['crash, role: server', 'pause, role: server', 'partition, groups: [clients, server]'].flatMap((fault) =>
+      [0.5, 1.05, 1.35].map((at) => `${fault}, at: ${at}`),
+    ),
+  )('a %s means the same as on a network', (fault) => {
+    const { 'network.latency': latency, ...call } = oneCall
+    const faults = { 'network.faults': `[{kind: ${fault}, for: 2s}]` }
+    const onLinks = responses({
+      ...call,
+      ...faults,
+      latency: latency!,
+      bandwidth: 'unlimited',
+      requestLoss: 0,
+      replyLoss: 0,
+    })
+    const onNetwork = responses({ ...oneCall, ...faults })
+    for (const metric of ['success', 'meanLatency', 'transmissions', 'executions'])
+      expect(onLinks[metric]).toBeCloseTo(onNetwork[metric]!, 9)
+  })
 })

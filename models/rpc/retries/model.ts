@@ -82,7 +82,7 @@ export default defineModel({
       replyLoss: 'loss',
       ackLoss: 'loss',
     },
-    ownLinks: true,
+    ownLinks: { latency: 'latency' },
     pauses: true,
   },
   dependsOn,

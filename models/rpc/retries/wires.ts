@@ -40,12 +40,12 @@ export function clientHosts(network: ModelNetwork, p: Settings): (client: number
   return (client) => getOrInsert(bySite, network.layout.siteOf[inTurn(client)]!, () => inTurn(client))
 }
 
-/** @param betweenHosts under faults: a network without delays, which a message passes after its link */
+/** @param betweenHosts under faults: a network, which a message enters when it leaves the queue of its link, and which has the latency */
 export function onLinks(sim: Simulation, p: Settings, betweenHosts?: Wires): Wires {
   const shared = (name: string, wireAfter?: (server: number) => Wire): ((server: number) => Wire) => {
     const link = new Link(sim, {
       name,
-      latency: p.latency,
+      latency: betweenHosts ? 0 : p.latency,
       ...(isConstant(p.delaySpread, 0) ? {} : { jitter: p.delaySpread, reorder: true }),
       bandwidth: p.bandwidth,
       queueLimit: p.linkQueue,
