@@ -109,7 +109,7 @@ export function* tooFast(setting: Setting, { messages, steps }: Seen): Generator
 
 /** The metrics count at least the bytes that have arrived, and at most those that were sent. */
 export function* miscounted(setting: Setting, { messages, responses }: Seen): Generator<string> {
-  const { level, upload, place } = setting
+  const { level, transport, upload, place } = setting
   const horizon = horizonOf(setting)
   function* check(metric: string, bytesPerUnit: number, own: readonly Message[], most = sum(own)): Generator<string> {
     const counted = Math.round(responses[metric]! * bytesPerUnit)
@@ -121,7 +121,11 @@ export function* miscounted(setting: Setting, { messages, responses }: Seen): Ge
     const sentByRole = messages.filter(({ from }) => roleOf(from) === role)
     // An acknowledgement is as large as the headers of its segment. Packets add retransmissions.
     const headers = headersOf(sentByRole) + headersOf(messages.filter(({ to }) => roleOf(to) === role))
-    const most = level === 'packets' ? Infinity : sum(sentByRole) + headers + sum(sentAgain(setting, sentByRole))
+    // A message opens at most one connection, with one packet from each end.
+    const ends = messages.flatMap(({ from, to }) => [from, to]).filter((host) => roleOf(host) === role)
+    const handshakes = transport === 'tcp' ? ends.length * headerBytes : 0
+    const payload = sum(sentByRole) + sum(sentAgain(setting, sentByRole))
+    const most = level === 'packets' ? Infinity : payload + headers + handshakes
     yield* check(`network.uplinkUtilisation[${role}]`, (length * horizon * upload) / 8, sentByRole, most)
   }
 }

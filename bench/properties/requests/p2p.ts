@@ -96,7 +96,7 @@ function runningProtocol(random: Random): P2pQuestion {
 
 /** A swarm, and the time that its slowest downlink needs for the file. */
 function randomSwarm(random: Random) {
-  // Downloads are slow, so that the reference is much longer than the default run. Rare choke rounds keep it cheap.
+  // Downloads are slow, so that the reference is much longer than the default run. Rare choke rounds and large blocks keep it cheap.
   const fileBits = 400e6
   const download = 2e6
   const distribution = pick(random, ['swarm', 'client-server'])
@@ -105,7 +105,8 @@ function randomSwarm(random: Random) {
   const abortRate = random() < 0.3 ? 0.25 / slowest : 0
   const links = { initialSeeds: 2, seedUpload: 10 * download, upload: download, download, ...slowClass }
   const choking = distribution === 'swarm' && { chokeInterval: 50 }
-  return { fix: { distribution, fileSize: fileBits / 8, pieces: 8, ...choking, ...links, abortRate }, slowest }
+  const file = { fileSize: fileBits / 8, pieces: 8, blocksPerPiece: 16, transferUnit: 'auto' }
+  return { fix: { distribution, ...file, ...choking, ...links, abortRate }, slowest }
 }
 
 /** The truth is that of the whole crowd, in runs that last until all have left. */

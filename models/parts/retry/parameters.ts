@@ -1,7 +1,5 @@
-import { defaultOf } from '../../framework/parameters/defaults.ts'
 import type { Dependencies } from '../../framework/parameters/dependencies.ts'
 import { cancellations } from '../../framework/systems/calls/attempt.ts'
-import { withPresets } from '../../framework/systems/parts/presets.ts'
 import {
   amount,
   boolean,
@@ -14,10 +12,9 @@ import {
 } from '../../framework/model/definition.ts'
 import { backoff } from '../../framework/policies/backoff.ts'
 import { backoffParameters } from '../../algorithms/retry/backoff.ts'
-import { envoyProblem, failureKinds } from '../../algorithms/retry/failures.ts'
+import { failureKinds } from '../../algorithms/retry/failures.ts'
 import { jitterParameter } from '../../framework/policies/jitter.ts'
 import { attemptCap, throttleParameters } from '../../algorithms/retry/throttle.ts'
-import { presets } from './presets.ts'
 
 /** The parameters of a retry, without `like`. */
 export const ownParameters = {
@@ -91,8 +88,6 @@ export const ownParameters = {
   attemptCap,
 }
 
-export const parameters = withPresets(ownParameters, presets)
-
 export type Settings = Resolved<typeof ownParameters>
 
 const retries = { attempts: { not: 1 } }
@@ -126,14 +121,3 @@ export const dependsOn: Dependencies<typeof ownParameters> = {
 
 /** Whether the budget counts over a time window. */
 export const hasWindowBudget = (p: Settings): boolean => p.budget < Infinity && p.budgetOf !== 'active'
-
-export function check(p: Settings & { readonly like: string }): string | undefined {
-  if (p.like === 'finagle' && p.backoffBase === 0 && (p.backoff === 'linear' || p.backoff === 'exponential'))
-    return `backoff is ${p.backoff}, but backoffBase is 0 with like: finagle, so no retry would wait: expected a backoffBase too, such as 100ms.`
-  if (p.backoffBase > p.backoffCap && p.backoffCap === defaultOf(parameters, 'backoffCap', p))
-    return `backoffBase is above backoffCap, which is ${ownParameters.backoffCap.format(p.backoffCap)}, so every back-off would be shortened: with like: ${p.like}, state a longer backoffCap too.`
-  const takesTime = typeof p.backoff !== 'string' || (p.backoff !== 'none' && p.backoffBase > 0)
-  const runsOut = hasWindowBudget(p) || p.quota < Infinity || p.maxTokens < Infinity || p.nextServer === 'untried-only'
-  if (Math.min(p.attempts, p.attemptCap) < Infinity || takesTime || runsOut) return envoyProblem(p)
-  return 'attempts is unlimited: expected a back-off (with backoffBase above 0), a budget of recent requests such as budget: 0.1, a quota, or nextServer: untried-only. Otherwise a call that fails at once is retried for ever.'
-}

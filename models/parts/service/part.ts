@@ -17,7 +17,7 @@ import { type ClientConnections, definePart, type PartKind } from '../../framewo
 import { presetProblem } from '../../framework/systems/parts/presets.ts'
 import { Balancer } from '../balancer/part.ts'
 import bulkhead, { type Bulkhead, observe as observePools } from '../bulkhead/part.ts'
-import { check as checkRetry } from '../retry/parameters.ts'
+import { check as checkRetry } from '../retry/check.ts'
 import { metrics as retryMetrics, observe as observeRetries } from '../retry/seen.ts'
 import { EndpointStation } from '../station/endpoint-station.ts'
 import { cpuDependsOn, cpuMetrics, cpuSigns, declareEndpoints, loadMetrics } from '../station/extension.ts'

@@ -108,16 +108,17 @@ describe('the network of a run in the explorer', () => {
   })
 
   it('measures the recent load of a processor and of the links', () => {
-    // A message of 100 B takes 20 ms at 40 kbit/s, and 10 ms at 80 kbit/s.
+    // A message of 100 B takes 20 ms at 40 kbit/s, and 10 ms at 80 kbit/s. Its headers add 40 %, at the time when it is sent:
+    // for the first of the three requests, that is just before the window.
     const links = { 'network.linkBandwidth': '80kbps', 'network.client.upload': '40kbps', 'network.level': 'flows' }
     const look = echoing({ ...line, ...links })
     const { since, busiest, counts } = look({ time: 1.299 }).snapshot!
     expect([since, counts.messages]).toEqual([expect.closeTo(1, 9), 5])
     expect(busiest.map(({ name, utilisation }) => [name, Number((utilisation * 0.299).toFixed(6))])).toEqual([
       ['the processor of servers', 0.09],
-      ['the uplink of client', 0.06],
-      expect.arrayContaining([0.03]),
-      expect.arrayContaining([0.03]),
+      ['the uplink of client', 0.076],
+      ['the link from site2 to site1', 0.042],
+      ['the link from site1 to site2', 0.038],
     ])
   })
 
