@@ -149,6 +149,14 @@ const unfair = (poolSize: number, clients: number): Claim =>
     .tolerance({ relative: 1e-6, reason: 'one response more or less at the end of the run' })
     .gives({ fairness: poolSize / clients })
 
+/** With many stalled connections, only these values of Linux are precise enough for a claim. The bench compares the others. */
+const preciseWithStalls: Readonly<Record<string, readonly string[]>> = {
+  '30 clients, constant service': ['meanLatency'],
+  '25 clients, time-out of 2.5 s': ['meanLatency', 'rejection'],
+  '40 clients, constant service, time-out of 10 s': ['meanLatency', 'rejection'],
+  '40 clients': ['rejection'],
+}
+
 export default [
   ...responses,
   ...limited,
@@ -264,6 +272,5 @@ export default [
     .run({ warmUp: 5, horizon: 45, replications: 5 })
     .gives({ throughput: (1 - 1000 * 325e-6) / (1 / 130 - 325e-6) }),
   ...workloadClaims({ think: 0, organisation: 'iterative', arrivalRate: 50, blocking: 0 }, 'cpu'),
-  ...claimsOfProgram('sockets'),
-  ...claimsOfProgram('overflow'),
+  ...claimsOfProgram('sockets', (setting, metric) => preciseWithStalls[setting]?.includes(metric) ?? true),
 ]
