@@ -46,7 +46,14 @@ const stored = [
   { release: '0.1.0', folder: 'queue', isCorrected: true },
   { release: '1.0.0', folder: 'designs' },
   // These are the changelog's steps to keep the earlier window and queue.
-  { release: '1.1.0', folder: 'quorum', kept: 'run: { warmUp: 0, horizon: 5.2 }\nfix: { network.queue: 100 }\n' },
+  // The utilisation of its links has been corrected since.
+  {
+    release: '1.1.0',
+    folder: 'quorum',
+    isCorrected: true,
+    isRepeated: true,
+    kept: 'run: { warmUp: 0, horizon: 5.2 }\nfix: { network.queue: 100 }\n',
+  },
   // Runs over TCP have been corrected since.
   { release: '1.2.0', folder: 'kept', isCorrected: true },
   { release: '1.3.0', folder: 'calls', fixed: 'backoffCap: 1s' },
@@ -54,12 +61,13 @@ const stored = [
   { release: '1.3.0', folder: 'both', fixed: 'backoffCap: 1s' },
   { release: '1.3.0', folder: 'system' },
   { release: '1.3.0', folder: 'line', study: 'line/study.yaml' },
-  { release: '1.3.0', folder: 'chord', study: 'chord/study.yaml' },
+  // Its runs have new ids, for a default that has no effect on them.
+  { release: '1.3.0', folder: 'chord', study: 'chord/study.yaml', isRepeated: true },
 ]
 
 describe.each(stored)(
   '$folder of $release',
-  ({ release, folder, study = `${folder}.yaml`, isCorrected = false, kept = '', fixed }) => {
+  ({ release, folder, study = `${folder}.yaml`, isCorrected = false, isRepeated = false, kept = '', fixed }) => {
     it('opens with its numbers, is drawn and packed, and reproduces', async () => {
       unpack(release)
       const text = readFileSync(`${folder}/summary.csv`, 'utf8')
@@ -78,8 +86,22 @@ describe.each(stored)(
       expect(readRecords(`${folder}/runs.csv`, readManifest(folder).study)).toEqual(runs)
     })
 
+    if (isRepeated)
+      it('repeats its runs, and gets the same estimates but for the utilisation of links', async () => {
+        unpack(release)
+        const estimates = (): number[] =>
+          readSummary(`${folder}/summary.csv`, { study: readManifest(folder).study })
+            .filter(({ metric }) => /Latency|success|messages/.test(metric))
+            .map(({ estimate }) => estimate)
+        const stored = estimates()
+        appendFileSync(study, kept)
+        await run(`sweep ${study} --out ${folder} --same-code --executor serial`)
+        expect(stored.length).toBeGreaterThan(0)
+        expect(estimates()).toEqual(stored)
+      })
+
     // Their runs are repeated, since a later release has corrected them.
-    if (isCorrected) return
+    if (isCorrected || isRepeated) return
 
     it('resumes with its saved runs, which are identical to new ones', async () => {
       unpack(release)
@@ -106,7 +128,8 @@ it('resumes a sweep of 1.0.0 that was killed, and has no manifest', async () => 
   const study = readFileSync('half.yaml', 'utf8').replace('network: {', 'network: { queue: 100,')
   writeFileSync('half.yaml', study.replace('fix: {', 'fix: { backoffCap: 1s,'))
   const resumed = await run('sweep half.yaml --out half --same-code --executor serial')
-  expect(resumed.match(/reused from different code/g)).toHaveLength(2)
+  // It finds the saved runs of both variants, and sees that the utilisation of their links has been corrected since.
+  expect(resumed.match(/saved runs? w\w+ not reused .* gives a different result/g)).toHaveLength(2)
 })
 
 it('does not take results for those of a study to which a changed default gives other numbers', async () => {

@@ -3,8 +3,8 @@
  * cheaper than blocks and max-min sharing, so they are used wherever the parameters promise nearly the same times.
  */
 import { Simulation } from '../../../engine/index.ts'
-import type { Idle, Stated } from '../../framework/parameters/dependencies.ts'
-import type { ParameterValues } from '../../framework/parameters/parameter.ts'
+import type { PlainValue } from '../../framework/model/definition.ts'
+import type { Idle } from '../../framework/parameters/dependencies.ts'
 import { largest, smallest } from '../../framework/values/extremes.ts'
 import { blockSizesOf } from './block-sizes.ts'
 import { leastStay, meanUpload, seedTime } from './pace.ts'
@@ -53,7 +53,10 @@ const describesBlocks = (p: BitTorrent): boolean =>
   (!p.endGame && (p.distribution === 'swarm' || p.initialSeeds > 1))
 
 /** `auto` overlooks the number of blocks that stored runs have. Where a user states that number, it must imply blocks. */
-export function overlookedBlocks({ blocksPerPiece, transferUnit }: ParameterValues, isStated?: Stated): Idle[] {
+export function overlookedBlocks(
+  { blocksPerPiece, transferUnit }: Readonly<Record<string, PlainValue>>,
+  isStated?: (name: string) => boolean,
+): Idle[] {
   const isOverlooked = blocksPerPiece === storedBlocksPerPiece && transferUnit === 'auto'
   if (!isOverlooked || isStated?.('blocksPerPiece') !== true || isStated('transferUnit')) return []
   return [{ name: 'blocksPerPiece', text: '"blocksPerPiece" needs transferUnit = block.' }]

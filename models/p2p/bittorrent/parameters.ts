@@ -11,10 +11,10 @@ import {
   orWord,
   policy,
   rate,
+  type Parameter,
   type Resolved,
   share,
 } from '../../framework/model/definition.ts'
-import type { Parameters } from '../../framework/parameters/parameter.ts'
 import { orMix } from '../../framework/parameters/mix.ts'
 import { choking } from '../../framework/policies/choking.ts'
 import { pieceSelection } from '../../framework/policies/piece-selection.ts'
@@ -192,7 +192,7 @@ const ownParameters = {
 }
 
 /** The client libtorrent has the defaults of the preset libtorrent, so that those of Mainline do not limit it. */
-function withDefaultsOfClient<P extends Parameters>(all: P): P {
+function withDefaultsOfClient<P extends Readonly<Record<string, Parameter>>>(all: P): P {
   const following = Object.entries(all).flatMap(([name, parameter]) => {
     const [byPreset] = parameter.defaultBy ?? []
     if (byPreset === undefined || name === 'client') return []
