@@ -5,7 +5,7 @@ import type { Values } from './changes.ts'
 /** By parameter, the default that is now `auto`. */
 const beforeAuto: Values = { 'network.queue': 100, transferUnit: 'piece', bandwidth: 'uplink-share' }
 
-/** By model, the defaults of release 2.0 that have changed since, or that now follow another value. */
+/** By model, the defaults of release 2.0 that have changed since, or that now follow another value. Times are in seconds. */
 const ofRelease2: Readonly<Record<string, Values>> = {
   'p2p/bittorrent': {
     blocksPerPiece: 16,
@@ -29,7 +29,10 @@ const ofRelease2: Readonly<Record<string, Values>> = {
 /** By parameter, the default of release 2.0 that other values now override, as `like: linux` does. */
 const beforeImplied: Values = { 'network.transport': 'datagrams', 'network.routes': 'single' }
 
-/** By preset and key of a part, the value that it had up to release 2.0. */
+/** The default of `network.brokenAfter` in every system up to release 2.0, s. */
+const formerBrokenAfter = 60
+
+/** By preset and key of a part, the value that it had up to release 2.0. Times are in seconds. */
 const formerOfPresets: Readonly<Record<string, Values>> = {
   envoy: { backoffCap: 0.25 },
   grpc: { backoffCap: 1 },
@@ -96,7 +99,7 @@ export function withFormerDefaults(
     ([name, value]) => had[name] === value && isDefault(name) && (withEffect || ineffective.includes(name)),
   )
   const ofSystem = Object.keys(point).flatMap((name) =>
-    /^network\.(.*\.)?brokenAfter$/.test(name) ? [[name, 60] as const] : [],
+    /^network\.(.*\.)?brokenAfter$/.test(name) ? [[name, formerBrokenAfter] as const] : [],
   )
   const ofNetwork = [...Object.entries(beforeImplied), ...ofSystem].filter(
     ([name, value]) => withEffect && had[name] === value && isDefault(name),

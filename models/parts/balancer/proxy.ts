@@ -38,7 +38,7 @@ export class Proxy implements CallContext {
   /** A connect time-out, which nginx counts as a time-out, and the other products as a refused connection. */
   private readonly unreached: Failure
   private readonly full: Failure
-  /** Whether `timeout` covers all attempts of a job, as that of a route does in Envoy. */
+  /** Whether `timeout` is Envoy's route time-out, which includes all retries of a job. */
   private readonly timesWholeJob: boolean
   private isRetired = false
   /** Jobs that it is forwarding. */
