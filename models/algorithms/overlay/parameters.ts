@@ -76,6 +76,7 @@ export const messageParameters = {
   ),
   deadline: {
     ...deadline,
+    impliedBy: (): string => 'A long timeout or latency',
     implied: (given: Readonly<Record<string, unknown>>): PlainValue => {
       if (given['style'] !== 'recursive' || !hasNetwork(given)) return deadline.default
       const { timeout = defaultTimeout, 'network.latency': latency = 'none' } = given
