@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type Browser, chromium, type Page } from 'playwright-core'
+import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
 import { expect, test, type TestAPI } from 'vitest'
 import { chromium as installed } from '../../../.ci/other-engines.ts'
 
@@ -34,6 +34,9 @@ async function serve(args: readonly string[] = [], cwd = '.'): Promise<[ChildPro
 interface Fixtures {
   /** Where the explorer is served. */
   readonly address: string
+  /** Shared by the tests of a worker, so that Chromium fetches and compiles the explorer once. */
+  readonly profile: BrowserContext
+  /** For a page that has nothing cached or stored. */
   readonly browser: Browser
   /** A folder of the test alone. */
   readonly folder: string
@@ -58,15 +61,17 @@ export const withExplorer = test.extend<Fixtures>({
     },
     { scope: 'worker' },
   ],
-  browser: [
+  profile: [
     // oxlint-disable-next-line no-empty-pattern -- as above
     async ({}, use) => {
-      const browser = await chromium.launch({ executablePath: installed!, args: flags })
-      await use(browser)
-      await browser.close()
+      const options = { executablePath: installed!, args: flags, reducedMotion: 'reduce' } as const
+      // Without a folder, Playwright makes a temporary one.
+      await using profile = await chromium.launchPersistentContext('', options)
+      await use(profile)
     },
     { scope: 'worker' },
   ],
+  browser: ({ profile }, use) => use(profile.browser()!),
   // oxlint-disable-next-line no-empty-pattern -- as above
   folder: async ({}, use) => {
     const folder = mkdtempSync(join(tmpdir(), 'explorer-'))
@@ -90,8 +95,11 @@ export const withExplorer = test.extend<Fixtures>({
     })
     for (const server of servers) server.kill()
   },
-  page: async ({ browser, origins, faults }, use) => {
-    const page = await browser.newPage({ reducedMotion: 'reduce' })
+  page: async ({ profile, origins, faults }, use) => {
+    const page = await profile.newPage()
+    const session = await profile.newCDPSession(page)
+    for (const origin of origins)
+      await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'local_storage' })
     page.on('pageerror', ({ message }) => faults.push(message))
     page.on('console', (message) => message.type() === 'error' && faults.push(message.text()))
     page.on('request', (request) => {
@@ -100,6 +108,7 @@ export const withExplorer = test.extend<Fixtures>({
     })
     await use(page)
     await page.close()
+    await profile.clearPermissions()
   },
 })
 
