@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { sampled } from '../../../../.ci/sample.ts'
 import { RandomStream, type Simulation } from '../../../../engine/index.ts'
 import { ofSites } from '../../network/faults.ts'
 import { networkKeys } from '../../network/keys.ts'
@@ -105,16 +106,16 @@ function watched(run: StoredRun, renamed?: string) {
 }
 
 /** The random streams that some runs create, and that can be exchanged for another without changing any of them. */
-function idleStreams(runs: StoredRun[], isAsked = (_stream: string) => true): string[] {
+function idleStreams(runs: StoredRun[], chosen = (streams: string[]) => streams): string[] {
   const usual = runs.map((run) => watched(run)).sort((a, b) => a.events - b.events)
-  const streams = new Set(usual.flatMap(({ created }) => created).filter(isAsked))
-  expect(streams.size).toBeGreaterThan(0)
+  const streams = chosen([...new Set(usual.flatMap(({ created }) => created))])
+  expect(streams.length).toBeGreaterThan(0)
   // One changed run is enough. Short ones that draw from the stream find it soonest.
   const isIdle = (stream: string): boolean =>
     usual
       .filter(({ drawn }) => drawn.includes(stream))
       .every(({ run, result }) => watched(run, stream).result === result)
-  return [...streams].filter(isIdle)
+  return streams.filter(isIdle)
 }
 
 const withMechanisms = models.filter(([, model]) => mechanismRuns(model).length > 0)
@@ -128,9 +129,12 @@ describe.runIf(withMechanisms.length > 0)('every random stream', { tags: 'long' 
     const runs = models
       .flatMap(([, model]) => networkRuns(model, partKinds))
       .filter(({ label }) => label.startsWith(level))
-    expect(
-      idleStreams(runs, (stream) => stream.startsWith('network.')),
-      'Add a setting that uses the stream to stored-settings.ts',
-    ).toEqual([])
+    // Under churn, each of hundreds of hosts has a stream.
+    const ofNetwork = (streams: string[]) =>
+      sampled(
+        streams.filter((stream) => stream.startsWith('network.')),
+        0.15,
+      )
+    expect(idleStreams(runs, ofNetwork), 'Add a setting that uses the stream to stored-settings.ts').toEqual([])
   })
 })
