@@ -39,7 +39,7 @@ describe('equal seeds give equal bits', () => {
     expect(askNode(node, script, question)).toEqual([here, here])
   })
 
-  it('in headless Chromium, with either event list', async (test) => {
+  it('in headless Chromium, with either event list', { tags: 'long' }, async (test) => {
     if (chromium === undefined) return test.skip('no Chromium on the PATH')
     expect(await askChromium(chromium, script, question)).toEqual([here, here])
   })
