@@ -1,4 +1,4 @@
-/** What release 1 has stored beside the tables: the records of journals and the programs of systems. */
+/** What earlier releases have stored beside the tables: the records of journals, and the programs of systems and models. */
 import type { Settings } from '../command-line.ts'
 import { AnalysisError } from '../errors.ts'
 import type { RunRecord, StudyDescription } from '../record.ts'
@@ -50,6 +50,20 @@ export const upgradedProgram = (text: string): string =>
       start.concat(JSON.stringify(valueInPart(kind, name, JSON.parse(value) as unknown))),
     )
   })
+
+/** The source of a function that takes a declaration of release 2, and gives it without the keys that have been removed. */
+const withoutRemovedKeys =
+  '({ controls, laws: { outage, defaultEnd, ...laws } = {}, ...model }) => ({ ...model, laws })'
+
+/**
+ * The program of a user's model. The keys that have been removed change no saved run, which states its window.
+ * The lines stay in place, for the source map.
+ * @param version gives that of the release that has saved the program, if it is known
+ */
+export function upgradedModelProgram(text: string, version: () => string | undefined): string {
+  if (!/\b(?:controls|outage|defaultEnd)\b/.test(text) || !/^[0-2]\./.test(version() ?? '')) return text
+  return text.replaceAll(/\b(defineModel\d*)\(/g, `((declared) => $1((${withoutRemovedKeys})(declared)))(`)
+}
 
 /** @throws AnalysisError for a saved program in which 0 means no limit: only its author can tell what Infinity would do */
 export function refuseOlderLimits(folder: string, program: string): void {

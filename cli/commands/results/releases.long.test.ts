@@ -28,7 +28,7 @@ function unpack(release: string): void {
 
 /** A model of the user imports the built package, so its commands need a process of their own. */
 async function ended(line: string): Promise<{ code: number | null; out: string; err: string }> {
-  if (!line.includes('quorum')) return await runHere(...line.split(' '))
+  if (!/quorum|own-model/.test(line)) return await runHere(...line.split(' '))
   const words = [join(distRoot, 'cli/main.js'), ...line.split(' ')]
   const { status, stdout, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8' })
   return { code: status, out: stdout, err: stderr }
@@ -153,6 +153,12 @@ it('repeats the runs of a box of 2.0.0, with a value under fix and a hidden file
   expect(command('pack box --study box.yaml')).toContain('error:')
   command('sweep box.yaml --out box --jobs 1')
   expect(command('pack box --study box.yaml')).toContain('It leaves out N, M, DB_PASSWORD and .env.')
+})
+
+it('repeats the runs of a model of 2.0.0 whose declaration has keys that are refused now', async () => {
+  unpack('2.0.0')
+  expect(await run('reproduce own-model --jobs 1')).toMatch(/2 equal .* REPRODUCED/)
+  expect(await run('run own-model.ts', 1)).toMatch(/has no "controls"[^]*has no "outage"[^]*has no "defaultEnd"/)
 })
 
 it('packs a saved study with the present names', async () => {

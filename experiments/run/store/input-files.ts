@@ -1,7 +1,7 @@
 import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
-import type { Manifest } from '../../../analysis/manifest.ts'
+import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { variantsFolder } from '../../../analysis/variants.ts'
 import {
@@ -28,7 +28,7 @@ import { registerModel } from '../../inputs/user-model/register-model.ts'
 import { withFieldsOf } from '../../../models/framework/model/fields.ts'
 import type { ParameterValues } from '../../../models/framework/parameters/parameter.ts'
 import { type PrivateInput, privateInputsOf, takeAnyInputs } from './private-inputs.ts'
-import { refuseOlderLimits, upgradedProgram } from '../../../analysis/upgrade/sources.ts'
+import { refuseOlderLimits, upgradedModelProgram, upgradedProgram } from '../../../analysis/upgrade/sources.ts'
 
 /** Folder in results that keeps the files that parameters named, and a model from outside, so that every row can be made again. */
 export const inputsFolder = 'inputs'
@@ -73,7 +73,11 @@ function savedInput(folder: string, value: string): string {
   const stored = readFileSync(path, 'utf8')
   // Git may have changed its line ends.
   const text = stored.includes('\r\n') && !isIntact(path) ? stored.replaceAll('\r\n', '\n') : stored
-  return modelOfProgram(value)?.startsWith('system/') ? upgradedProgram(text) : text
+  const model = modelOfProgram(value)
+  if (model === undefined) return text
+  if (model.startsWith('system/')) return upgradedProgram(text)
+  const results = dirname(folder)
+  return upgradedModelProgram(text, () => (hasManifest(results) ? readManifest(results).version : undefined))
 }
 
 /** The program of a model from outside, as some results keep it. Its text is then at hand. */

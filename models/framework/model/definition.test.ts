@@ -55,6 +55,7 @@ describe('defineModel', () => {
 
   it.each([
     [{ thoery: {} }, 'the model has no "thoery". Did you mean "theory"?'],
+    [{ laws: { queue: () => [] } }, 'laws has no "queue". Did you mean "queues"?'],
     [{ run: { horizon: 10, replications: 2, warmup: 1 } }, 'run has no "warmup". Did you mean "warmUp"?'],
     [{ metrics: { ticks: { unit: 'ticks', doc: 'Ticks.', bets: 'largest' } } }, 'has no "bets". Did you mean "best"?'],
   ])('refuses keys that nobody reads: %o', (change, problem) => expect(broken(change)).toThrow(problem))

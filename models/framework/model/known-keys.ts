@@ -1,10 +1,11 @@
 import type { OptionNames } from '../../../engine/index.ts'
 import type { Metric } from '../metrics/metric.ts'
 import type { Model } from './declaration.ts'
+import type { Laws } from './laws.ts'
 import type { RunLength } from '../run-length/run-length.ts'
 import { didYouMeanInCode } from '../values/suggest.ts'
 
-// The keys that a model, a metric and a run length may have. The types keep these lists complete.
+// The keys that a model, a metric, its laws and a run length may have. The types keep these lists complete.
 export const ofModel: OptionNames<Model> = {
   name: true,
   title: true,
@@ -69,6 +70,29 @@ const ofMetric: OptionNames<Metric> = {
   mayCountFailures: true,
   withinSlo: true,
 }
+const ofLaws: OptionNames<Laws<never, string>> = {
+  load: true,
+  saturates: true,
+  unbounded: true,
+  endsAt: true,
+  overrides: true,
+  ends: true,
+  outlastsWork: true,
+  scripted: true,
+  script: true,
+  independent: true,
+  causeRate: true,
+  causesAtStart: true,
+  trials: true,
+  little: true,
+  utilisation: true,
+  flow: true,
+  queues: true,
+  slow: true,
+  jobTimes: true,
+  steadyRate: true,
+  patience: true,
+}
 const ofRun: OptionNames<RunLength> = { warmUp: true, horizon: true, replications: true, seed: true, confidence: true }
 
 /** Problems with unknown keys of a model, such as misspelt ones. */
@@ -77,6 +101,7 @@ export function unknownKeys(model: Model): string[] {
   return [
     ...keyProblems('the model', model, ofModel),
     ...keyProblems('run', model.run, ofRun),
+    ...keyProblems('laws', model.laws ?? {}, ofLaws),
     ...metrics.flatMap(([name, metric]) => keyProblems(`metric "${name}"`, metric, ofMetric)),
   ]
 }
