@@ -28,6 +28,7 @@ export const load: LoadHookSync = (url, context, next) => {
       write: false,
       format: 'esm',
       target: 'es2025',
+      supported: { 'import-attributes': true },
       sourcemap: 'inline',
       logLevel: 'silent',
     }),

@@ -30,6 +30,11 @@ console.log(log.join())`,
   expect(stdout).toBe('released,once,released\n')
 })
 
+it('imports JSON', () => {
+  const main = "import data from './data.json' with { type: 'json' }\nconsole.log(data.n)"
+  expect(runProgram({ 'main.ts': main, 'data.json': '{ "n": 2 }' }).stdout).toBe('2\n')
+})
+
 it('names the line of an error', () => {
   expect(runProgram({ 'main.ts': 'type A = 1\n\ntype B = 2\nthrow new Error("here")' }).stderr).toContain('main.ts:4')
   expect(runProgram({ 'main.ts': '\nconst = 1' }).stderr).toContain('main.ts:2')
