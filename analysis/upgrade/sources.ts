@@ -51,18 +51,20 @@ export const upgradedProgram = (text: string): string =>
     )
   })
 
-/** The source of a function that takes a declaration of release 2, and gives it without the keys that have been removed. */
-const withoutRemovedKeys =
-  '({ controls, laws: { outage, defaultEnd, ...laws } = {}, ...model }) => ({ ...model, laws })'
+/** The name `defineModel` in an import, and the other name that the bundler may have given it. */
+const importOfDefineModel = /^(import \{[^}]*)\bdefineModel\b(?: as (\w+))?/gm
 
 /**
- * The program of a user's model. The keys that have been removed change no saved run, which states its window.
- * The lines stay in place, for the source map.
+ * The program of a user's model, which may declare keys that have been removed. Only its imports change, so that an
+ * unchanged copy of a bundled model stays one.
  * @param version gives that of the release that has saved the program, if it is known
  */
 export function upgradedModelProgram(text: string, version: () => string | undefined): string {
   if (!/\b(?:controls|outage|defaultEnd)\b/.test(text) || !/^[0-2]\./.test(version() ?? '')) return text
-  return text.replaceAll(/\b(defineModel\d*)\(/g, `((declared) => $1((${withoutRemovedKeys})(declared)))(`)
+  return text.replaceAll(
+    importOfDefineModel,
+    (_, start: string, name: string = 'defineModel') => `${start}defineModelOfRelease2 as ${name}`,
+  )
 }
 
 /** @throws AnalysisError for a saved program in which 0 means no limit: only its author can tell what Infinity would do */

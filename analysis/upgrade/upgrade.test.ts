@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import type { RunRecord, StudyDescription } from '../record.ts'
 import { upgradedDescription } from './description.ts'
-import { refuseOlderLimits, upgradedProgram, upgradedRecord } from './sources.ts'
+import { refuseOlderLimits, upgradedModelProgram, upgradedProgram, upgradedRecord } from './sources.ts'
 import { upgradedStudy } from './study.ts'
 import { upgradedTable } from './tables.ts'
 
@@ -87,6 +87,14 @@ it("reads the 0 of a user's model as no limit, and refuses to run its code", () 
   const stored = described('my/model', { name: 'cap', levels: [0, 2], zeroIsUnlimited: true })
   expect(upgradedDescription(stored).factors).toEqual([{ name: 'cap', levels: ['unlimited', 2] }])
   expect(() => refuseOlderLimits('out', 'count(0, "jobs", "", { unlimited: 0 })')).toThrow('write "unlimited: true"')
+})
+
+it('changes only the imports of a model of release 2, which the hashes of a copy leave out', () => {
+  const body = 'var model = defineModel2({ controls: [] });\n'
+  const program = (name: string) =>
+    `import {\n  count,\n  ${name} as defineModel2\n} from "meanwhile:/models";\n${body}`
+  expect(upgradedModelProgram(program('defineModel'), () => '2.0.0')).toBe(program('defineModelOfRelease2'))
+  expect(upgradedModelProgram(program('defineModel'), () => '3.0.0')).toBe(program('defineModel'))
 })
 
 it("changes bundled parts, and not the user's own", () => {

@@ -46,6 +46,7 @@ export { type Nodes, spectatorOf, type Workers } from './model/spectator.ts'
 export type { LookupPath, ModelObserver, RingLookup, SequenceDiagram, StateMatrix } from './model/spectator.ts'
 export { RunFailed, type RunResult } from './model/simulate.ts'
 export type { Idle } from './parameters/dependencies.ts'
+export { defineModelOfRelease2 } from './model/removed-keys.ts'
 /** @internal For copies of the main models. */
 export { networkKeys } from './network/keys.ts'
 /** @internal For copies of RPC. */
