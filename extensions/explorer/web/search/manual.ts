@@ -1,11 +1,13 @@
 // Full-text search over the sections of the documentation. The pages are fetched and indexed at the first search.
 // MiniSearch scores each word of a question by BM25. A section then gains by the share of the question that it covers:
 // as a whole, and in its best sentence or table row together with its heading. Rare words count for more.
+// The questions that `manual-index/` lists for a section count as its sentences.
 
 import MiniSearch from 'minisearch'
 import { largest } from '../../../../models/framework/values/extremes.ts'
 import { type Block, blocksOf, spansOf } from '../docs/markdown.ts'
 import { loadPage, pageNames } from '../docs/pages.ts'
+import { manualIndex } from './manual-index/index.ts'
 import { filler, stemOf, wordsOf } from './search.ts'
 
 interface Section {
@@ -15,6 +17,8 @@ interface Section {
   /** The title of its page. */
   readonly title: string
   readonly heading: string
+  /** What it answers, in the words of users. */
+  readonly questions: readonly string[]
   text: string
   code: string
 }
@@ -98,12 +102,12 @@ function textOf(block: Block): string {
 
 const sections: Section[] = []
 const index = new MiniSearch<Section>({
-  fields: ['title', 'heading', 'text', 'code'],
+  fields: ['title', 'heading', 'questions', 'text', 'code'],
   tokenize: termsOf,
   processTerm: (term) => term,
   searchOptions: {
     tokenize: (term) => [term],
-    boost: { heading: 2, title: 1.4, code: 0.5 },
+    boost: { heading: 2, questions: 2, title: 1.4, code: 0.5 },
     bm25: { k: 1.2, b: 0.5, d: 0.3 },
   },
 })
@@ -116,7 +120,9 @@ export const ready = Promise.all(pageNames.map(loadPage)).then(async (pages) => 
     for (const block of blocks)
       if (block.kind === 'heading') {
         const address = `#docs/${page}?${block.id}`
-        sections.push({ id: sections.length, page, address, title, heading: textOf(block), text: '', code: '' })
+        const heading = textOf(block)
+        const questions = manualIndex.get(address) ?? []
+        sections.push({ id: sections.length, page, address, title, heading, questions, text: '', code: '' })
       } else sections.at(-1)![block.kind === 'code' ? 'code' : 'text'] += `${textOf(block)}\n`
   }
   await index.addAllAsync(sections, { chunkSize: 100 })
@@ -160,7 +166,7 @@ function searchManual(query: string): Hit[] {
     .slice(0, 60)
     .map(({ section, score }) => {
       const context = termsOf(`${section.title} ${section.heading}`)
-      const fits = [context, ...sentencesOf(section.text).map(termsOf)].map((words) => {
+      const fits = [context, ...[...section.questions, ...sentencesOf(section.text)].map(termsOf)].map((words) => {
         const covered = coverage(({ shareIn }) => Math.max(shareIn(words), 0.8 * shareIn(context)))
         const paired = pairs.filter((pair) => ` ${words.join(' ')} `.includes(pair)).length / terms.length
         return covered + paired / 2
