@@ -1,7 +1,7 @@
 // Full-text search over the sections of the documentation. The pages are fetched and indexed at the first search.
 // MiniSearch scores each word of a question by BM25. A section then gains by the share of the question that it covers:
 // as a whole, and in its best sentence or table row together with its heading. Rare words count for more.
-// The questions that `manual-index/` lists for a section count as its sentences.
+// The questions that `manual-index/` lists for a section count as its sentences, each alone and all together.
 
 import MiniSearch from 'minisearch'
 import { largest } from '../../../../models/framework/values/extremes.ts'
@@ -59,28 +59,21 @@ const general = wordsOf(`about add after all another any available before better
   learn look need new next one only other our out own pick put quickly see set show simulate so some specify take tell than
   then too try two under understand way we will work would write`).map(stem)
 
-/**
- * The guide ranks first, then the manual, then generated references, evidence, history, and pages for contributors.
- * The steps of an upgrade belong to the manual.
- */
-function weightOf({ page, heading }: Section): number {
-  if (heading.startsWith('Upgrading')) return 1
-  if (/^guide\/|^README/.test(page)) return 1.3
-  if (/^(?:api\/|decisions\/|CHANGELOG|corrections|LICENSE|index)/.test(page)) return 0.25
-  if (/^(?:Validation|References|Limitations|Limits(?: of .*)?)$/.test(heading) || page.endsWith('validation'))
-    return 0.3
-  if (/^(?:bench|CONTRIBUTING|architecture)|(?:products|conformance|gallery)$/.test(page)) return 0.4
-  if (/^models\/(?:parts|framework)|^code\/|reference$|models$/.test(page) && !heading.startsWith('Part:')) return 0.5
-  return 1
+/** The sections of the index rank first. Of the others, the API and history rank last. */
+function weightOf({ page, questions }: Section): number {
+  if (questions.length > 0) return 1
+  return /^(?:api\/|decisions\/|CHANGELOG|corrections)/.test(page) ? 0.25 : 0.5
 }
 
-/** `where` is a key of studies, charts and faults, and `±` appears in every table. */
-const isMeaningful = (word: string): boolean =>
-  word === 'where' || word === '±' || (word.length > 1 && !filler.has(word))
+/** `where` is a key of studies, charts and faults. */
+const isMeaningful = (word: string): boolean => word === 'where' || !filler.has(word)
+
+/** Without the endings of `model's` and `don't`, and with `M/M/1` and `I/O` as single words. */
+const normalised = (text: string): string => text.replaceAll(/(?<=\p{L})['’]\p{L}+|(?<=\b\w)\/(?=\w\b)/gu, '')
 
 /** `warm-up` and `warmUp` give their two words, and `warmup` as well. */
 const termsOf = (text: string): string[] =>
-  (text.match(/[\p{L}\d]+(?:-[\p{L}\d]+)*|±/gu) ?? [])
+  (normalised(text).match(/[\p{L}\d]+(?:-[\p{L}\d]+)*|±/gu) ?? [])
     .flatMap((token) =>
       /-|.[A-Z]/.test(token) ? [...new Set([wordsOf(token).join(''), ...wordsOf(token)])] : token.toLowerCase(),
     )
@@ -107,7 +100,7 @@ const index = new MiniSearch<Section>({
   processTerm: (term) => term,
   searchOptions: {
     tokenize: (term) => [term],
-    boost: { heading: 2, questions: 2, title: 1.4, code: 0.5 },
+    boost: { heading: 2, questions: 4, title: 1.4, code: 0.5 },
     bm25: { k: 1.2, b: 0.5, d: 0.3 },
   },
 })
@@ -150,8 +143,7 @@ function matchOf(term: string) {
 
 /** The ten sections that best answer a question, and at most three of a page. */
 function searchManual(query: string): Hit[] {
-  // The last word of "What does X mean?" is no average.
-  const terms = [...new Set(termsOf(query.replace(/^(what do.+) mean\W*$/i, '$1')))]
+  const terms = [...new Set(termsOf(query))]
   const matches = terms.map(matchOf)
   const pairs = terms.slice(1).map((term, i) => ` ${terms[i]} ${term} `)
   const coverage = (share: (match: ReturnType<typeof matchOf>) => number): number =>
@@ -166,7 +158,8 @@ function searchManual(query: string): Hit[] {
     .slice(0, 60)
     .map(({ section, score }) => {
       const context = termsOf(`${section.title} ${section.heading}`)
-      const fits = [context, ...[...section.questions, ...sentencesOf(section.text)].map(termsOf)].map((words) => {
+      const questions = section.questions.map(termsOf)
+      const fits = [context, ...questions, questions.flat(), ...sentencesOf(section.text).map(termsOf)].map((words) => {
         const covered = coverage(({ shareIn }) => Math.max(shareIn(words), 0.8 * shareIn(context)))
         const paired = pairs.filter((pair) => ` ${words.join(' ')} `.includes(pair)).length / terms.length
         return covered + paired / 2

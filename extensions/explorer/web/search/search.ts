@@ -4,7 +4,7 @@
  * lists terms of the field that the studies' own words would miss or rank wrongly. A query matches as a phrase, or in
  * each of its words for half the score.
  * `models-panel.tsx` is the dialog. It loads `results.tsx`, and with it this file and the catalogue, when it opens.
- * `manual.ts` searches the documentation, and is loaded at the first letter that is typed.
+ * `manual.ts` searches the documentation with the help of `manual-index/`, and is loaded at the first letter that is typed.
  * @module
  */
 import { suggest } from '../../../../models/framework/values/suggest.ts'
