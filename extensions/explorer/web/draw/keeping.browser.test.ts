@@ -145,7 +145,9 @@ it('opens at a design point where only vary has a value, and keeps the file vali
   expect(await page.locator('#parameter-servers').inputValue()).toBe('8')
   await page.getByText('Name and calls').click()
   await page.getByLabel('Name', { exact: true }).fill('true')
+  await page.keyboard.press('Enter')
   await page.getByText(/reserves this word/).waitFor()
+  expect(await page.getByLabel('Name', { exact: true }).inputValue()).toBe('true')
   await page.locator('[data-part=db] [aria-pressed]').click()
   await page
     .locator('.part-panel')

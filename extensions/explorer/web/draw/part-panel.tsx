@@ -178,7 +178,8 @@ function NameField({ name, taken, onName }: NameFieldProps) {
           ? 'A study file reserves this word. Choose another name.'
           : undefined
   const finish = (): void => {
-    if (problem === undefined && wanted !== name) onName(wanted!)
+    if (problem !== undefined) return
+    if (wanted !== name) onName(wanted!)
     setDraft(undefined)
   }
   return (

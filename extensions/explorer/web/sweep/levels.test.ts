@@ -32,6 +32,11 @@ it.each([
   expect(() => readLevels(servers, 'Servers', text)).toThrow(message)
 })
 
+it.each(['10, 1500000', '10, 5000000', 'log 5..5000000 factor 10'])("gives the page's limit for %s", (text) => {
+  const clients = integer({ default: 2, unit: 'clients', min: 1, max: 2e6, doc: '' })
+  expect(() => readLevels(clients, 'Clients', text)).toThrow('at most 1,000,000 clients')
+})
+
 it.each([
   ['a rate', rate, 9, '4/s, 6/s, 8/s, 9/s, 12/s, 15/s, 20/s'],
   ['hours', time, 43_200, '6h, 8h, 10h, 12h, 15h, 20h, 25h'],

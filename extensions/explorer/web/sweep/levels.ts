@@ -3,6 +3,7 @@ import { readFactor, withoutRepeats } from '../../../../experiments/study/factor
 import { Place } from '../../../../experiments/study/text/place.ts'
 import { StudyError } from '../../../../experiments/study/text/study-error.ts'
 import type { Parameter, PlainValue } from '../../../../models/framework/parameters/parameter.ts'
+import { excessOf } from '../fields/excess.ts'
 import { parsed } from '../words/values.ts'
 import { writtenLevels } from '../../../../experiments/study/factors/written-levels.ts'
 import { toDigits } from '../../../../models/framework/values/numbers.ts'
@@ -17,6 +18,16 @@ function inField(message: string, label: string): string {
   return what + rest.slice(inner.length)
 }
 
+/** A parameter that first refuses a count that is too large for a page, as its field does. */
+const onPage = (parameter: Parameter): Parameter => ({
+  ...parameter,
+  parse(given) {
+    const excess = excessOf(parameter, Number(given))
+    if (excess !== undefined) throw new StudyError(excess, '')
+    return parameter.parse(given)
+  },
+})
+
 /**
  * Reads levels as a study file does.
  * @param label what messages call the parameter
@@ -29,7 +40,7 @@ export function readLevels(parameter: Parameter, label: string, text: string): r
     throw error([], `${label} has no levels; expected a list or a range`)
   const source = { file: 'study', content: { [label]: written }, error, place: () => undefined }
   const place = new Place(source).at(label)
-  return withoutRepeats(place, readFactor(place, parameter, false)).levels
+  return withoutRepeats(place, readFactor(place, onPage(parameter), false)).levels
 }
 
 /** Levels as text that `readLevels` reads back. */

@@ -77,6 +77,13 @@ it('draws a new sweep over the published one, which its link and its files bring
   expect(await sweep.locator('.marks').innerHTML()).toBe(drawn)
   for (const key of ['Home', 'ArrowRight']) await sweep.getByRole('application').press(key)
   expect(await sweep.locator('.tip').innerText()).toMatch(/6\/s\s+[\d.]+\s±\s[\d.]+ ms\s+closed form/)
+  await sweep.getByText('A saved chart has this sweep alone').waitFor()
+
+  // Without runs of this sweep, the published chart is not taken for it.
+  await page.goto(page.url().replace('5..6', '5..x'))
+  await sweep.getByText(/cannot be run/).waitFor()
+  await sweep.locator('figure.other-setting').waitFor()
+  expect(await sweep.getByRole('button', { name: 'Save chart' }).isDisabled()).toBe(true)
 })
 
 it('has the same marks as its saved chart, and states failed requests in both captions', async ({

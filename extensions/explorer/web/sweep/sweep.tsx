@@ -149,6 +149,8 @@ export function Sweep(props: SweepProps) {
     ...(isOwn ? [{ label: 'Your sweep', chart: undefined }] : []),
   ]
   const chosen = isOwn && asked.chart === undefined ? undefined : shown?.chart.id
+  // The published chart keeps the place of the reader's own until that has runs. It is dimmed, and cannot be saved.
+  const isStandIn = isOwn && asked.chart === undefined && shown?.isPublished === true
   const isWhole = shown?.isPublished === true || state === 'done'
   const canRunStudy = isKnown && !published && hasSweep && asked.sweep !== 'study'
   const run = (next: Asked): void => {
@@ -162,6 +164,7 @@ export function Sweep(props: SweepProps) {
   const isBare = isKnown && !published && !hasCharts
   const notes = [
     variants && isOwn && `This sweep is of the variant “${variants.name}” alone.`,
+    shown?.under && 'A saved chart has this sweep alone, without the published results.',
     variants &&
       asked.sweep === 'study' &&
       changesIn(setting.content, given).length > 0 &&
@@ -195,7 +198,7 @@ export function Sweep(props: SweepProps) {
       {shown && (
         <Captioned
           shown={shown}
-          isOutdated={!shown.isPublished && shown.swept !== sweeping.swept}
+          isOutdated={isStandIn || (!shown.isPublished && shown.swept !== sweeping.swept)}
           isBusy={state === 'running'}
           onSweep={() => run(sweepOver(setting, published!, shown.chart))}
         />
@@ -226,7 +229,7 @@ export function Sweep(props: SweepProps) {
             Remove sweep
           </button>
         )}
-        {shown && <SaveChart shown={shown} isWhole={isWhole} />}
+        {shown && <SaveChart shown={shown} isWhole={isWhole && !isStandIn} />}
         {shown?.figure && hasLogY({ ...shown.chart, yScale: 'log' }) && !isDistribution(shown.chart) && (
           <label class="tick">
             <input
@@ -247,7 +250,7 @@ export function Sweep(props: SweepProps) {
           onSweep={(sweep, logX) => run({ sweep, logX, logY: isLogOf(sweep.metric) || undefined })}
         />
       )}
-      {shown && (
+      {shown && !isStandIn && (
         <ValuesAndFiles
           {...{ shown, isWhole }}
           text={props.text}
@@ -287,7 +290,7 @@ function Progress({ sweeping: { state, done, total, share = 0, stop, restart }, 
 
 interface CaptionedProps {
   readonly shown: Shown
-  /** Whether it is the sweep of an earlier setting, which the runs under way replace. */
+  /** Whether it only keeps the place of the chart that is asked for, such as the sweep of an earlier setting. */
   readonly isOutdated: boolean
   readonly isBusy: boolean
   /** Sweeps the present setting over the published chart. */
