@@ -55,16 +55,18 @@ export const upgradedProgram = (text: string): string =>
 const importOfDefineModel = /^(import \{[^}]*)\bdefineModel\b(?: as (\w+))?/gm
 
 /**
- * The program of a user's model, which may declare keys that have been removed. Only its imports change, so that an
- * unchanged copy of a bundled model stays one.
- * @param version gives that of the release that has saved the program, if it is known
+ * The program of a user's model, which may declare keys that are refused now. A copy of a bundled model changes only in
+ * its imports, and so still counts as unchanged.
+ * @param version of the release that has saved the program
  */
-export function upgradedModelProgram(text: string, version: () => string | undefined): string {
-  if (!/\b(?:controls|outage|defaultEnd)\b/.test(text) || !/^[0-2]\./.test(version() ?? '')) return text
-  return text.replaceAll(
-    importOfDefineModel,
-    (_, start: string, name: string = 'defineModel') => `${start}defineModelOfRelease2 as ${name}`,
-  )
+export function upgradedModelProgram(text: string, version: string): string {
+  if (Number.parseInt(version, 10) > 2) return text
+  return text
+    .replaceAll(
+      importOfDefineModel,
+      (_, start: string, name = 'defineModel') => `${start}defineModelOfRelease2 as ${name}`,
+    )
+    .replaceAll('.defineModel(', '.defineModelOfRelease2(')
 }
 
 /** @throws AnalysisError for a saved program in which 0 means no limit: only its author can tell what Infinity would do */

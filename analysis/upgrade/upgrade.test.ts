@@ -93,8 +93,9 @@ it('changes only the imports of a model of release 2, which the hashes of a copy
   const body = 'var model = defineModel2({ controls: [] });\n'
   const program = (name: string) =>
     `import {\n  count,\n  ${name} as defineModel2\n} from "meanwhile:/models";\n${body}`
-  expect(upgradedModelProgram(program('defineModel'), () => '2.0.0')).toBe(program('defineModelOfRelease2'))
-  expect(upgradedModelProgram(program('defineModel'), () => '3.0.0')).toBe(program('defineModel'))
+  expect(upgradedModelProgram(program('defineModel'), '2.0.0')).toBe(program('defineModelOfRelease2'))
+  expect(upgradedModelProgram(program('defineModel'), '3.0.0')).toBe(program('defineModel'))
+  expect(upgradedModelProgram('var model = all.defineModel({});', '1.3.0')).toContain('all.defineModelOfRelease2(')
 })
 
 it("changes bundled parts, and not the user's own", () => {

@@ -77,7 +77,7 @@ function savedInput(folder: string, value: string): string {
   if (model === undefined) return text
   if (model.startsWith('system/')) return upgradedProgram(text)
   const results = dirname(folder)
-  return upgradedModelProgram(text, () => (hasManifest(results) ? readManifest(results).version : undefined))
+  return hasManifest(results) ? upgradedModelProgram(text, readManifest(results).version) : text
 }
 
 /** The program of a model from outside, as some results keep it. Its text is then at hand. */

@@ -70,7 +70,7 @@ const ofMetric: OptionNames<Metric> = {
   mayCountFailures: true,
   withinSlo: true,
 }
-const ofLaws: OptionNames<Laws<never, string>> = {
+export const ofLaws: OptionNames<Laws<never, string>> = {
   load: true,
   saturates: true,
   unbounded: true,

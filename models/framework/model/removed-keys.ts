@@ -1,13 +1,12 @@
 import type { Model } from './declaration.ts'
 import { defineModel } from './definition.ts'
-
-type OfRelease2 = Model & { readonly controls?: unknown; readonly laws?: { outage?: unknown; defaultEnd?: unknown } }
+import { ofLaws } from './known-keys.ts'
 
 /**
- * @internal Stands for `defineModel` in the programs that release 2 has saved with results: see `analysis/upgrade/sources.ts`.
- * The keys that it drops change no saved run, which states its window.
+ * @internal Stands for `defineModel` in the programs that releases up to 2 have saved with results: see
+ * `analysis/upgrade/sources.ts`. These took `controls`, and any key under `laws`. Neither changes a saved run, which states its window.
  */
-export function defineModelOfRelease2({ controls: _controls, ...model }: OfRelease2): Model {
-  const { outage: _outage, defaultEnd: _defaultEnd, ...laws } = model.laws ?? {}
+export function defineModelOfRelease2({ controls: _, ...model }: Model & { readonly controls?: unknown }): Model {
+  const laws = Object.fromEntries(Object.entries(model.laws ?? {}).filter(([key]) => key in ofLaws))
   return defineModel({ ...model, laws } as never)
 }
