@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { describe, expect } from 'vitest'
+import { describe, expect, onTestFinished } from 'vitest'
 import { linkTo, textInLink } from '../../../experiments/study/study-link.ts'
 import { barriers, commandIn, estimateOf, expectSameTables, it, saved, settled } from './in-chromium.ts'
 
@@ -232,6 +232,7 @@ it('neither carries code in a link, nor loads any that a link names', async ({ p
   expect(textInLink(served.hash)).toBe(study('./always.ts'))
   const asked: string[] = []
   page.context().on('request', (request) => asked.push(request.url()))
+  onTestFinished(() => page.context().removeAllListeners('request', { behavior: 'wait' }))
   const inline = 'data:text/javascript,globalThis.hasRun=true//a.js'
   const links = [
     // Another server has none of the files.
