@@ -195,7 +195,7 @@ export const models: Entries = {
     'part-a-replicated-store': `database replication; read and write quorums, Cassandra, Dynamo`,
   },
   'models/parts/retry/README': {
-    'part-retries-and-time-outs': `retries with exponential back-off and jitter; retry budget`,
+    mechanism: `retries with exponential back-off and jitter; retry budget`,
   },
   'models/parts/station/README': {
     'part-a-station-of-servers': `model a server, database or disk; number of workers and service time`,

@@ -12,7 +12,8 @@ export const results: Entries = {
       one row for each replication or for each design point; columns that end in _low, _high or _flags`,
     'numbers-in-tables': `units of the numbers in the CSV, seconds or milliseconds; more digits or decimals, rounding;
       what does a dash in the table mean; what does about mean; read the notation of the table; full precision;
-      why is there no number; are the times in the CSV in ms; how many digits are printed`,
+      why is there no number; are the times in the CSV in ms; unit of the latencies;
+      how many digits are printed`,
     'other-tools': `load the results into pandas, a dataframe or Python;
       plot with matplotlib, seaborn, R, ggplot, gnuplot or TikZ; open in Excel or a spreadsheet;
       export to CSV or Parquet; long, tidy format; empty cell or NaN in the results;
@@ -79,7 +80,7 @@ export const results: Entries = {
     'line-chart': `line plot of a metric against a parameter; what is the dotted line;
       show the analytical curve with the simulation; curve with a confidence band; theoretical curve`,
     'bar-chart': `bar plot, column chart, grouped bars; compare categories or policies with bars and error bars`,
-    'box-plot': `boxplot, box and whisker; spread across runs; box plot of the latency or throughput`,
+    'box-plot': `boxplot, box and whisker; spread across runs; box plot of the means of the runs`,
     'heat-map': `heatmap of two parameters; 2D colour plot; plot a two-dimensional sweep; matrix, colour map`,
     cdf: `cumulative distribution of the latency or response time; CDF of the waiting times, download times or hops;
       compare distributions of several settings`,

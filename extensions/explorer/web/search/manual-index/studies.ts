@@ -121,6 +121,7 @@ export const studies: Entries = {
       automatic parameter search or optimisation, optimiser; best time-out, pool size or policy; sweet spot`,
   },
   'studies/running-at-scale': {
+    'running-at-scale': `does parallelism change the results`,
     'saved-runs': `force a rerun from scratch; clear the cache, delete old results;
       add more values without rerunning everything; why is everything run again; are results cached or reused;
       free disk space; rerun only what changed, incremental; reuse runs from another folder;
@@ -138,10 +139,8 @@ export const studies: Entries = {
     'where-runs-execute': `use fewer CPU cores; number of parallel workers, jobs or processes;
       run in parallel on all cores, multicore; the sweep hogs my laptop; run sequentially, single-threaded;
       distribute over several machines; limit the threads or CPUs that it takes on my machine;
-      CPU usage is 100 percent; parallelise; run on a bigger server; does it use a GPU;
-      does parallelism change the results`,
-    'a-fleet-of-workers-bullmq-on-redis': `distribute runs over several computers or cloud machines; remote workers;
-      run a sweep in the cloud, on AWS or on spot instances`,
+      CPU usage is 100 percent; parallelise; run on a bigger server; does it use a GPU`,
+    'a-fleet-of-workers-bullmq-on-redis': `distribute runs over several computers or cloud machines; remote workers`,
     slurm: `run on an HPC cluster or supercomputer; sbatch, job array`,
     'any-other-batch-system': `split a sweep into pieces; merge results from several machines; PBS, SGE, LSF, HTCondor`,
   },
@@ -189,7 +188,8 @@ export const studies: Entries = {
     'packet-loss-and-message-loss': `lossy link; drop packets or messages at random`,
     'a-bandwidth-that-changes': `time-varying bandwidth; mobile or cellular link trace`,
     generators: `network topology: fat tree, dumbbell, star, ring, mesh; data centre network`,
-    faults: `crash or kill a node during a run; network partition, split brain; link failure; nodes fail at random;
+    faults: `crash or kill a node during a run, at a given time;
+      network partition, split brain; link failure; nodes fail at random;
       a node dies, goes down or goes offline and comes back; disconnect a node`,
     'which-hosts': `kill the leader; fail a random fraction of the nodes`,
     'what-happens-to-them': `nodes join and leave, churn; garbage collection pause; slow node`,
