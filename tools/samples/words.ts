@@ -83,7 +83,7 @@ const accepted = new Set<string>()
 
 /** Scripts of package.json are there, and take their options: with --help they only look at them. */
 function wrongNpm([verb = '', ...words]: string[]): string | undefined {
-  if (['ci', 'install', 'link', 'pack', 'version', 'publish', 'trust'].includes(verb)) return undefined
+  if (['ci', 'install', 'uninstall', 'link', 'pack', 'version', 'publish', 'trust'].includes(verb)) return undefined
   const [script = '', ...given] = verb === 'run' ? words : [verb, ...words]
   const isNamedBench = script === 'bench' && given[0] === '--' && /^[a-z]/.test(given[1] ?? '')
   const options = isNamedBench ? given.slice(2) : given
