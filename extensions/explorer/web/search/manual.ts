@@ -65,8 +65,8 @@ function weightOf({ page, questions }: Section): number {
   return /^(?:api\/|decisions\/|CHANGELOG|corrections)/.test(page) ? 0.25 : 0.5
 }
 
-/** `where` is a key of studies, charts and faults. */
-const isMeaningful = (word: string): boolean => word === 'where' || !filler.has(word)
+/** `where` is a key of studies, charts and faults. A single digit would match most sections. */
+const isMeaningful = (word: string): boolean => word === 'where' || !(filler.has(word) || /^\d$/.test(word))
 
 /** Without the endings of `model's` and `don't`, and with `M/M/1` and `I/O` as single words. */
 const normalised = (text: string): string => text.replaceAll(/(?<=\p{L})['’]\p{L}+|(?<=\b\w)\/(?=\w\b)/gu, '')
