@@ -24,7 +24,7 @@ export interface CurrentPage {
 export function useCurrentPage(): CurrentPage | undefined {
   const [page, setPage] = useState<CurrentPage | undefined>()
   useLayoutEffect(() => {
-    /** @param isReload Firefox reloads the address that it had when the reload began, which may be older than `written` */
+    /** @param isReload a browser reloads the address that it had when the reload began, which may be older than `written` */
     const follow = async (isReload: boolean): Promise<void> => {
       const [written, latest = location.hash] = left.get(history.state)?.hashes ?? []
       if (latest !== location.hash && (isReload || written === location.hash))
@@ -36,7 +36,11 @@ export function useCurrentPage(): CurrentPage | undefined {
       if (hash === location.hash) setPage({ hash, shows, study })
     }
     const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
-    void follow(arrival?.type === 'reload')
+    const isReload = arrival?.type === 'reload'
+    const [reloaded] = left.keys()
+    // Chromium drops the state of an entry whose address changes while its reload is under way.
+    if (isReload && reloaded !== undefined) history.replaceState(reloaded, '')
+    void follow(isReload)
     const go = (): void => void follow(false)
     addEventListener('hashchange', go)
     return () => removeEventListener('hashchange', go)

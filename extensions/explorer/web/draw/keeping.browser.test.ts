@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { linkTo } from '../../../../experiments/study/study-link.ts'
@@ -98,6 +99,18 @@ it('keeps an edit that the address has followed only after a reload began', asyn
   await page.reload()
   expect(await file(page).inputValue()).toBe(`${shop}# one`)
   expect(await page.evaluate('sessionStorage.length')).toBe(0)
+})
+
+it('keeps an edit that the address follows during a slow reload', async ({ page, address }) => {
+  await page.goto(address + linkTo(shop, 'drawing'))
+  const before = page.url()
+  await file(page).fill(`${shop}# one`)
+  await expect.poll(() => page.url()).not.toBe(before)
+  // The address follows twice a second at most.
+  await page.route(address, async (route) => await sleep(800).then(() => route.continue()))
+  await file(page).fill(`${shop}# two`)
+  await page.reload()
+  expect(await file(page).inputValue()).toBe(`${shop}# two`)
 })
 
 it('opens a study with an error in the editor, and marks the line of the error', async ({ page, address, folder }) => {
