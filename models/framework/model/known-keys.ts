@@ -5,7 +5,7 @@ import type { Laws } from './laws.ts'
 import type { RunLength } from '../run-length/run-length.ts'
 import { didYouMeanInCode } from '../values/suggest.ts'
 
-// The keys that a model, a metric, its laws and a run length may have. The types keep these lists complete.
+// The keys that a model, its laws, a metric and a run length may have. The types keep these lists complete.
 export const ofModel: OptionNames<Model> = {
   name: true,
   title: true,
